@@ -127,7 +127,7 @@ struct Truth {
 type Exchanges = Vec<(String, bool)>;
 
 fn truth(timeline: &Timeline) -> (BTreeMap<u64, Truth>, Exchanges) {
-    let (mut messages, mut exchanges) = (BTreeMap::<u64, Truth>::new(), Vec::new());
+    let (mut messages, mut exchanges) = (BTreeMap::<u64, Truth>::new(), Exchanges::new());
     let (mut walk, mut calls) = (timeline.walk(0), BTreeMap::new());
     while let Some(step) = walk.next(timeline) {
         let mut note = |message: &Arc<Message>, arrives: bool, is_lost: bool| {
@@ -159,7 +159,11 @@ fn truth(timeline: &Timeline) -> (BTreeMap<u64, Truth>, Exchanges) {
         for client in clients {
             let known = calls.insert(client.id, client.history.len()).unwrap_or(0);
             let new = known..client.history.len();
-            exchanges.extend(new.map(|it| (format!("{}-{it}", client.name), false)));
+            for id in new.map(|it| format!("{}-{it}", client.name)) {
+                // A call in an expired session fails at once, which is still after the call.
+                let ended = exchanges.iter().rposition(|it| it.0 == id);
+                exchanges.insert(ended.unwrap_or(exchanges.len()), (id, false));
+            }
         }
     }
     (messages, exchanges)

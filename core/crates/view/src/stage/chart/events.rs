@@ -147,18 +147,22 @@ impl EventReader {
         if let Actor::Server(id) = step.actor {
             self.note_election(id, step, world);
         }
-        for outcome in &step.outcomes {
-            if let Outcome::Told { client, entry, .. } = outcome {
-                let ending = self.history.ending(*client, *entry, step, writes);
-                self.events.extend(ending.map(Event::Ends));
-            }
-        }
+        // A recipe makes its next call after a request has ended. But a call in a session that has
+        // expired ends in its own step.
+        let (earlier, own): (Vec<_>, Vec<_>) = endings(step).partition(|(client, entry, _)| {
+            self.calls
+                .get(client)
+                .is_some_and(|it| (*entry as usize) < *it)
+        });
+
+        self.note_endings(earlier, step, writes);
         let is_command = matches!(step.cause, Cause::Command(_));
         for client in world.clients() {
             if is_command || actor == Actor::Client(client.id) {
                 self.note_calls(client, step);
             }
         }
+        self.note_endings(own, step, writes);
         self.note_outcomes(step, incidents, writes);
         if let Some((server, backup, cargo)) = transfer::cargo(step) {
             let (server, detail) = (Lane::Server(server), Detail::Files(backup, cargo.clone()));
@@ -401,6 +405,18 @@ impl EventReader {
         self.events.push(Event::Shows(Lane::Server(id), sign));
     }
 
+    fn note_endings(&mut self, all: Vec<(ClientId, u32, bool)>, step: &Step, writes: &Writes<'_>) {
+        for (client, entry, is_answered) in all {
+            if !is_answered {
+                let lane = Some(Lane::Client(client));
+                self.events
+                    .push(Event::Acts(lane, Subject::NoAnswer, Detail::None));
+            }
+            let ending = self.history.ending(client, entry, step, writes);
+            self.events.extend(ending.map(Event::Ends));
+        }
+    }
+
     fn note_calls(&mut self, client: &Client, step: &Step) {
         let known = self.calls.insert(client.id, client.history.len());
         for index in known.unwrap_or(0)..client.history.len() {
@@ -427,18 +443,6 @@ impl EventReader {
                 }
                 (Outcome::Struck { message, .. }, _) => {
                     _ = self.held.insert(message.id, Arc::clone(message))
-                }
-                (
-                    Outcome::Unknown { client, entries } | Outcome::Expired { client, entries },
-                    _,
-                ) => {
-                    for entry in entries {
-                        let ending = self.history.ending(*client, *entry, step, writes);
-                        let lane = Some(Lane::Client(*client));
-                        let event = Event::Acts(lane, Subject::NoAnswer, Detail::None);
-                        self.events.push(event);
-                        self.events.extend(ending.map(Event::Ends));
-                    }
                 }
                 (
                     Outcome::Stored {
@@ -608,6 +612,20 @@ impl EventReader {
         self.act(None, action, detail);
         self.events.push(Event::Sides(sides));
     }
+}
+
+/// The client and the entry of each request that ends in a step, and whether it is answered.
+fn endings(step: &Step) -> impl Iterator<Item = (ClientId, u32, bool)> {
+    let ended = step.outcomes.iter().filter_map(|outcome| match outcome {
+        Outcome::Told { client, entry, .. } => Some((*client, std::slice::from_ref(entry), true)),
+        Outcome::Unknown { client, entries } | Outcome::Expired { client, entries } => {
+            Some((*client, &entries[..], false))
+        }
+        _ => None,
+    });
+    ended.flat_map(|(client, entries, is_answered)| {
+        entries.iter().map(move |it| (client, *it, is_answered))
+    })
 }
 
 /// The vote of a server that takes part in an election.
