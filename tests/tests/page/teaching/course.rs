@@ -65,8 +65,11 @@ fn five_frames_leave_focus_wheel_and_rest_to_their_page() {
         assert_eq!(page.value("document.activeElement.value").await, "abcdefgh");
         let running = "Array.from(frames).map(it => it.document.getAnimations().filter(a => a.playState === 'running').length).join('')";
         assert_eq!(page.value(running).await, "00000");
-        let stops = "Array.from(frames).map(it => it.document.querySelectorAll('a[href], summary, [tabindex=\"0\"], \
-            button:not([disabled]):not([tabindex=\"-1\"]), input:not([tabindex=\"-1\"])').length)";
+        // The entries of the closed menu of views stay in the document, but Tab cannot reach them.
+        let stops = "Array.from(frames).map(it => [...it.document.querySelectorAll( \
+            'a[href], summary, [tabindex=\"0\"], \
+            button:not([disabled]):not([tabindex=\"-1\"]), input:not([tabindex=\"-1\"])')] \
+            .filter(it => !it.closest('.layout-entries') || it.checkVisibility()).length)";
         for frame in page.value(stops).await.as_array().expect("numbers") {
             assert!(
                 frame.as_u64().is_some_and(|stops| stops <= 12),
