@@ -88,7 +88,9 @@ fn a_new_lesson_is_chinese_and_passes_its_check() {
     let (code, said) = zablab(dir, "lesson new 新课.md --lang zh-CN");
     assert!(code == Some(0) && !has_english(&said), "{said}");
     let lesson = fs::read_to_string(dir.join("新课.md")).expect("it was written");
-    assert!(!has_english(&lesson), "{lesson}");
+    // The id is random, and its hexadecimal digits can spell "be".
+    let mut lines = lesson.lines().filter(|it| !it.starts_with("id: "));
+    assert!(!lines.any(has_english), "{lesson}");
     let (_, check) = said.trim_end().split_once("  zablab ").expect("it goes on");
     let passed = (Some(0), "新课.md: 没有发现问题\n".to_owned());
     assert_eq!(zablab(dir, check), passed);
