@@ -71,7 +71,7 @@ async fn step_by_view(bench: &Bench, writes: usize) -> [Figure; 2] {
     for layout in ["servers", "messages"] {
         let page = open_with(bench, &format!("ui=story&layout={layout}"), &script).await;
         page.wait_until(&format!(
-            "document.querySelector('.stage-box[data-layout={layout}]') && {} && {}",
+            "!!(document.querySelector('.stage-box[data-layout={layout}]') && {} && {})",
             of("target", "S1"),
             of("move", "back")
         ))
