@@ -270,7 +270,8 @@ pub(crate) fn seconds(us: u64) -> String {
     format!("{}.{:02} s", hundredths / 100, hundredths % 100)
 }
 
-/// Estimates the width of a label in pixels. A Chinese character is about twice as wide as a Latin one.
+/// Estimates the width of a label in pixels. A Chinese character is about twice as wide as a Latin
+/// one.
 pub(crate) fn label_width(text: &str) -> u64 {
     text.chars()
         .map(|c| if c.is_ascii() { 7 } else { 13 })

@@ -10,7 +10,8 @@ use super::menu::is_sheet;
 use super::whole;
 use crate::browser::document;
 
-/// The minimum width and height of a target, and the distance of its outline from the object, in pixels.
+/// The minimum width and height of a target, and the distance of its outline from the object, in
+/// pixels.
 const LEAST: f32 = 24.0;
 const MARGIN: f32 = 3.0;
 

@@ -421,8 +421,8 @@ fn runs(lab: &Lab, frame: &Arc<Frame>, lang: Lang, beside: Option<Beside>) -> Ht
     }
 }
 
-/// The zxid of the write that is highlighted in the server table's logs, because it is not yet known to be committed or
-/// lost.
+/// The zxid of the write that is highlighted in the server table's logs, because it is not yet
+/// known to be committed or lost.
 fn lens(frame: &Frame) -> Option<Zx> {
     frame.columns.shown.get(frame.columns.lens?).copied()
 }

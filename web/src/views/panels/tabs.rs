@@ -73,7 +73,8 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Tabs(props: &Props) -> Html {
     let (context, all) = (use_page_context(), use_state(|| false));
-    // In the widest layout, the caption, the event list and the highlights are always visible and need no tab.
+    // In the widest layout, the caption, the event list and the highlights are always visible and
+    // need no tab.
     let is_widescreen = context.layout == Layout::Widescreen;
     let own_place = |it: &Panel| matches!(it, Panel::Caption | Panel::Events | Panel::Highlights);
     let panels = Panel::ALL

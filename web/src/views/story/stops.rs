@@ -1,4 +1,5 @@
-//! The bar at the bottom of a lesson: a dot for each chapter, the back and forward buttons, and the ways to other views.
+//! The bar at the bottom of a lesson: a dot for each chapter, the back and forward buttons, and the
+//! ways to other views.
 
 use wasm_bindgen::JsCast;
 use web_sys::Element;

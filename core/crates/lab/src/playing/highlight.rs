@@ -71,7 +71,8 @@ fn cone(index: &StepIndex, of: u64) -> Option<impl Iterator<Item = u64>> {
     }))
 }
 
-/// Traces a write through a branch, from the client's request to the snapshots and backups that contain it.
+/// Traces a write through a branch, from the client's request to the snapshots and backups that
+/// contain it.
 pub(crate) fn life(branch: &BranchState, zx: Zx) -> Option<Life> {
     let zxid = Zxid::new(Epoch(zx.epoch), zx.counter);
     let proposed = branch.timeline.monitor().first_seen(zxid)?.0;
@@ -100,7 +101,8 @@ pub(crate) fn life(branch: &BranchState, zx: Zx) -> Option<Life> {
     Some(life)
 }
 
-/// Adds to `life` the copies of the write: for each server the first snapshot that contains it, and the first backup that does.
+/// Adds to `life` the copies of the write: for each server the first snapshot that contains it, and
+/// the first backup that does.
 fn copies(life: &mut Life, branch: &BranchState, zxid: Zxid, proposed: u64) {
     let monitor = branch.timeline.monitor();
     let mut seen = Vec::new();

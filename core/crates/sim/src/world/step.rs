@@ -1,7 +1,7 @@
 //! A step: one event of the run and all its outcomes.
 //!
-//! Steps only describe what happened. They are the input for captions, animation, the chart, the checks and the
-//! output of test scripts. The simulation's state is never rebuilt from them.
+//! Steps only describe what happened. They are the input for captions, animation, the chart, the
+//! checks and the output of test scripts. The simulation's state is never rebuilt from them.
 
 use std::sync::Arc;
 

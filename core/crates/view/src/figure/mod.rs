@@ -1,8 +1,8 @@
 //! Figures are self-contained SVG files that show the stage.
 //!
-//! There are three kinds: a still picture of one moment (`layout`), a sequence chart of a part of the run (`numbered`), and an
-//! animation (`film` and `keyframes`). Each first produces SVG with the stage's CSS classes, which `standalone` turns into a
-//! file.
+//! There are three kinds: a still picture of one moment (`layout`), a sequence chart of a part of
+//! the run (`numbered`), and an animation (`film` and `keyframes`). Each first produces SVG with
+//! the stage's CSS classes, which `standalone` turns into a file.
 //!
 //! The caller passes in the page's style sheets, so a figure has no colours of its own. Their rules
 //! are converted to attributes, because many SVG viewers support little CSS and no variables.

@@ -22,7 +22,8 @@ use zablab_store::model::Zxid;
 pub struct Life {
     pub zxid: Zx,
     pub stations: Vec<Station>,
-    /// The steps in which a message about the write arrives. Some are no station, such as a late ACK.
+    /// The steps in which a message about the write arrives. Some are no station, such as a late
+    /// ACK.
     pub arrivals: Vec<u64>,
 }
 

@@ -262,7 +262,8 @@ impl Sheet<'_> {
         })
     }
 
-    /// Makes a message pressable, at a place where the other arrows of a broadcast are apart from it.
+    /// Makes a message pressable, at a place where the other arrows of a broadcast are apart from
+    /// it.
     fn offer(
         &mut self,
         arrow: &Arrow,

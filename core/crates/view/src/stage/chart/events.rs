@@ -75,7 +75,8 @@ pub(super) struct Ending {
     pub(super) entry: u32,
     pub(super) answered: Arc<Invocation>,
     pub(super) freshness: Freshness,
-    /// The client and entry of a write that had returned before the call, and that the answer lacks.
+    /// The client and entry of a write that had returned before the call, and that the answer
+    /// lacks.
     pub(super) missed: Option<(ClientId, u32)>,
 }
 

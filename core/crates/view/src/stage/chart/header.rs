@@ -24,7 +24,8 @@ struct BandRun {
 }
 
 impl Sheet<'_> {
-    /// The runs of columns in one phase. Where a phase has no room for its name, its episode is named.
+    /// The runs of columns in one phase. Where a phase has no room for its name, its episode is
+    /// named.
     fn band_runs(&self, is_present: bool) -> Vec<BandRun> {
         let (frame, mut runs) = (self.frame, Vec::<BandRun>::new());
         for (first, column, placed) in frame.drawn_columns() {

@@ -14,8 +14,8 @@
 //!
 //! A chart is built once for a stage. `replay` takes the steps of each move, `events` and `history`
 //! read what happens in them, and `placing` gives that its columns in the `model`. For a picture,
-//! `frame` chooses the columns and lanes that fit. `header`, `lanes`, `requests`, `arrows` and `signs`
-//! draw them onto a `sheet`, which also plays the motion.
+//! `frame` chooses the columns and lanes that fit. `header`, `lanes`, `requests`, `arrows` and
+//! `signs` draw them onto a `sheet`, which also plays the motion.
 
 mod arrows;
 mod controls;

@@ -159,8 +159,8 @@ impl Placer {
         });
     }
 
-    /// Every move draws something, so that a reader who steps sees where its sentence belongs. For a
-    /// timeout that runs down, that is the wait.
+    /// Every move draws something, so that a reader who steps sees where its sentence belongs. For
+    /// a timeout that runs down, that is the wait.
     fn add_idle_move(&mut self, votes: Vec<(StepPlace, Arc<Message>)>, actors: &[Lane]) {
         self.note_wait();
         for (step, message) in votes {
@@ -304,8 +304,8 @@ impl Placer {
         Some(match (kind, subject) {
             // A read is too short for two bands.
             (EpisodeKind::Read, _) => (kind, None),
-            // A leader may answer before its followers hear of the commit, or have its own record on disk
-            // before they get it.
+            // A leader may answer before its followers hear of the commit, or have its own record
+            // on disk before they get it.
             (EpisodeKind::Write, Subject::Packet("proposal" | "commit") | Subject::Reply(..)) => {
                 (kind, own)
             }
@@ -344,8 +344,8 @@ impl Placer {
         }
     }
 
-    /// The first free spot behind `after` in a column with one of `subjects`, or else in a new column
-    /// with the first of them. Its slot is at least `least`.
+    /// The first free spot behind `after` in a column with one of `subjects`, or else in a new
+    /// column with the first of them. Its slot is at least `least`.
     fn find(
         &mut self,
         (subjects, detail): (&[Subject], &Detail),

@@ -1,4 +1,5 @@
-//! Builds a chart: replays the steps of a stage, and hands their events to the moves that show them.
+//! Builds a chart: replays the steps of a stage, and hands their events to the moves that show
+//! them.
 
 use std::ops::Range;
 
@@ -72,8 +73,8 @@ impl Chart {
         }
     }
 
-    /// The chart for live playback, whose one move `last` stands for many steps. It has the newest of
-    /// them, and no move is tinted or animated.
+    /// The chart for live playback, whose one move `last` stands for many steps. It has the newest
+    /// of them, and no move is tinted or animated.
     pub(crate) fn of_newest(run: (&Timeline, &Notes), last: &Move, story: &Story) -> Self {
         let end = last.position.steps;
         // The start moves in strides, so that successive pictures mostly agree on their columns.

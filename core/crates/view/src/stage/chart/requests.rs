@@ -1,5 +1,5 @@
-//! Draws each request as a bar from its call to its reply, and ties a stale read to the write that it
-//! has missed.
+//! Draws each request as a bar from its call to its reply, and ties a stale read to the write that
+//! it has missed.
 
 use std::ops::Range;
 
@@ -316,8 +316,8 @@ impl Sheet<'_> {
         self.add_below(group.with("data-state", content.state.word()), timing);
     }
 
-    /// Draws a line from the end of a write to the call of each read that has missed it. A read that
-    /// overlaps the write gets only a caption.
+    /// Draws a line from the end of a write to the call of each read that has missed it. A read
+    /// that overlaps the write gets only a caption.
     pub(super) fn tie_stale_reads(&mut self) {
         let (frame, scale, chart) = (self.frame, &self.frame.scale, self.frame.scale.chart());
         let lang = scale.words.lang;

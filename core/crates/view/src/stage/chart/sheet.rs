@@ -1,8 +1,8 @@
 //! Collects the SVG groups of a chart, keeps its texts apart, and plays its motion.
 //!
 //! A move first scrolls the chart if it needs room. Then its columns are uncovered from left to
-//! right, and each arrow, sign and heading appears when the uncovered part reaches it. What the move
-//! adds to older columns comes before that.
+//! right, and each arrow, sign and heading appears when the uncovered part reaches it. What the
+//! move adds to older columns comes before that.
 
 use std::rc::Rc;
 
@@ -151,8 +151,8 @@ impl Sheet<'_> {
             && !self.taken.iter().any(|it| it.overlaps(place))
     }
 
-    /// Writes the first of `texts` that has room around one of `centers`. It may move sideways to stay
-    /// in the picture.
+    /// Writes the first of `texts` that has room around one of `centers`. It may move sideways to
+    /// stay in the picture.
     pub(super) fn caption(
         &mut self,
         c: &mut Canvas,

@@ -1,4 +1,5 @@
-//! Draws what happens on a lane: a record on the disk, an applied value, a vote, a quorum or a fault.
+//! Draws what happens on a lane: a record on the disk, an applied value, a vote, a quorum or a
+//! fault.
 
 use super::frame::{Frame, Scale};
 use super::model::{Decided, Lane, Quorum, Sign, SignKind, Spot, ValueAge, ZnodeValue};

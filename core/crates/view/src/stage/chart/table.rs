@@ -61,8 +61,8 @@ impl ChartWords<'_> {
         }
     }
 
-    /// The requests after so many moves. Calls and replies are numbered in their order, which is what
-    /// the bars show. It is `None` if there are none.
+    /// The requests after so many moves. Calls and replies are numbered in their order, which is
+    /// what the bars show. It is `None` if there are none.
     pub(super) fn requests(&self, moves: usize, overlay: &Overlay) -> Option<Table> {
         let (all, horizon) = (&self.chart.requests, Horizon::after(moves));
         let known = &all[..all.partition_point(|it| horizon.has(it.call))];

@@ -1,6 +1,6 @@
 //! Shortens playback by merging ("folding") moves. A lesson folds what is not its subject. Outside
-//! a lesson, the set-up and the later writes are folded, and minor moves join a neighbour. Both fold
-//! repetitions: the attempts of a loop, many writes in a row, and scheduled backups.
+//! a lesson, the set-up and the later writes are folded, and minor moves join a neighbour. Both
+//! fold repetitions: the attempts of a loop, many writes in a row, and scheduled backups.
 //!
 //! How many moves there are never decides what is folded. Only consecutive moves are joined, so
 //! folding cannot put an effect before its cause.

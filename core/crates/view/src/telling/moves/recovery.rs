@@ -6,8 +6,9 @@
 //!
 //! There is one move for each snapshot that is skipped or loaded, one for the log records, and one
 //! for a torn tail. A lesson gives each of the newest three records its own move. More than 10,000
-//! znodes or records make a single move. A story shows these moves if it is about disks, or mentions
-//! snapshots, checksums or replay. Servers that start together and find the same data share one move.
+//! znodes or records make a single move. A story shows these moves if it is about disks, or
+//! mentions snapshots, checksums or replay. Servers that start together and find the same data
+//! share one move.
 
 use std::sync::Arc;
 

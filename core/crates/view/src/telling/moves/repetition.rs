@@ -1,5 +1,5 @@
-//! Finds the moves that only repeat earlier ones: the attempts of a loop, the writes after the first,
-//! and the episodes of a lesson's chapter that go the same way.
+//! Finds the moves that only repeat earlier ones: the attempts of a loop, the writes after the
+//! first, and the episodes of a lesson's chapter that go the same way.
 
 use std::ops::RangeInclusive;
 
