@@ -25,6 +25,8 @@ crate::base::words::words! {
     AboutMessages: "a sequence chart", "时序图";
     Clients: "Clients", "客户端";
     AboutClients: "the tree and watches", "数据树和监听";
+    Storage: "Storage", "存储";
+    AboutStorage: "log, snapshots and backups", "日志、快照和备份";
     Table: "Table", "表格";
     AboutTable: "the logs side by side", "逐条对照各台的日志";
 }
@@ -48,6 +50,7 @@ impl Entry {
             StageLayout::Servers => (Icon::Servers, Word::Servers, Word::AboutServers),
             StageLayout::Messages => (Icon::Messages, Word::Messages, Word::AboutMessages),
             StageLayout::Clients => (Icon::Client, Word::Clients, Word::AboutClients),
+            StageLayout::Storage(_) => (Icon::Grid, Word::Storage, Word::AboutStorage),
         };
         Self { icon, name, about }
     }

@@ -35,6 +35,7 @@ pub(crate) fn of_operation(world: &World, operation: &Operation) -> Vec<Command>
         }
         Operation::Write(server) => request_via(world, *server, Arc::new(next_write(world))),
         Operation::Ask(server, request) => request_via(world, *server, Arc::clone(request)),
+        Operation::RestoreTo(..) => Vec::new(),
         Operation::LoseAllDisks => {
             let running = machines::in_service(world).filter(|host| host.process.is_some());
             let crashes = running.map(|host| Command::Crash {

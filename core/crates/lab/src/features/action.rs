@@ -231,7 +231,9 @@ impl From<Operation> for Action {
             Operation::Write(server) => Self::Write(server),
             Operation::Connect(server) => Self::Connect(server),
             Operation::WhatIf(change) => Self::WhatIf(change),
-            operation @ (Operation::Ask(..) | Operation::LoseAllDisks) => Self::Act {
+            operation @ (Operation::Ask(..)
+            | Operation::LoseAllDisks
+            | Operation::RestoreTo(..)) => Self::Act {
                 operation,
                 watch: false,
             },

@@ -47,6 +47,7 @@ mod legend;
 pub(crate) mod marks;
 mod sequence;
 mod shot;
+mod storage;
 mod story;
 mod summary;
 pub(crate) mod svg;
@@ -72,6 +73,7 @@ pub use layout::geometry::Area;
 pub use legend::{article_legend, legend};
 pub use sequence::Stage;
 pub use shot::Shot;
+pub use storage::default_storage_server;
 pub use story::{
     Layouts, NamedWrite, Overlay, Presentation, StageLayout, Story, StoryChapter, Which,
 };

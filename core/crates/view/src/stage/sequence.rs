@@ -68,7 +68,9 @@ impl Stage {
                 moves::of_span(timeline, part, stops, emphasis, unplanned)
             };
             moves.extend(match layout {
-                StageLayout::Servers => of_protocol(part, moves::ViewDetail::SERVERS),
+                StageLayout::Servers | StageLayout::Storage(_) => {
+                    of_protocol(part, moves::ViewDetail::SERVERS)
+                }
                 StageLayout::Messages => of_protocol(part, moves::ViewDetail::MESSAGES),
                 StageLayout::Clients => {
                     moves::client_side::moves(timeline, part, stops, story.is_task, unplanned)

@@ -192,6 +192,7 @@ impl Shot {
         match self.presentation.layout {
             StageLayout::Messages if self.chart.is_some() => StageLayout::Messages,
             StageLayout::Clients if self.after.client_side.is_some() => StageLayout::Clients,
+            layout @ StageLayout::Storage(_) => layout,
             _ => StageLayout::Servers,
         }
     }
@@ -217,7 +218,7 @@ impl Shot {
     pub fn height_with_close_ups(&self, width: u32, lang: Lang) -> u32 {
         let least = self.min_height(width, lang);
         match self.layout() {
-            StageLayout::Messages | StageLayout::Clients => least,
+            StageLayout::Messages | StageLayout::Clients | StageLayout::Storage(_) => least,
             StageLayout::Servers => {
                 let size = (width.max(1) as f32, least as f32);
                 least + self.close_ups_below((size, 0.0), lang).ceil() as u32

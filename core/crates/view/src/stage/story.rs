@@ -22,11 +22,19 @@ pub enum StageLayout {
     Messages,
     /// The client's view: the committed tree and the clients, with the ensemble folded into a strip.
     Clients,
+    /// The log, snapshots and backups of one server on an axis of zxids. `None` stands for the
+    /// [default server](super::default_storage_server) of the run.
+    Storage(Option<ServerId>),
 }
 
 impl StageLayout {
     /// In the order of the switch.
-    pub const ALL: [Self; 3] = [Self::Servers, Self::Messages, Self::Clients];
+    pub const ALL: [Self; 4] = [
+        Self::Servers,
+        Self::Messages,
+        Self::Clients,
+        Self::Storage(None),
+    ];
 
     /// The name in lessons, addresses and `data-` attributes.
     pub const fn word(self) -> &'static str {
@@ -34,12 +42,22 @@ impl StageLayout {
             Self::Servers => "servers",
             Self::Messages => "messages",
             Self::Clients => "clients",
+            Self::Storage(_) => "storage",
         }
     }
 
     pub fn named(word: &str) -> Option<Self> {
         let mut all = Self::ALL.into_iter();
         all.find(|it| it.word().eq_ignore_ascii_case(word))
+    }
+
+    pub const fn is_storage(self) -> bool {
+        matches!(self, Self::Storage(_))
+    }
+
+    /// Whether both are the same entry of the switch, whichever server they show.
+    pub fn is_like(self, other: Self) -> bool {
+        self.word() == other.word()
     }
 
     /// All names, for a message about a wrong one.
@@ -49,7 +67,10 @@ impl StageLayout {
 
     /// The one that follows in the switch, unless this is the last.
     pub fn next(self) -> Option<Self> {
-        Self::ALL.into_iter().skip_while(|it| *it != self).nth(1)
+        Self::ALL
+            .into_iter()
+            .skip_while(|it| !it.is_like(self))
+            .nth(1)
     }
 }
 
@@ -71,7 +92,7 @@ impl Layouts {
 
     /// Whether any step is shown in this layout.
     pub fn has(&self, layout: StageLayout) -> bool {
-        self.rest == layout || self.chapters.iter().any(|(_, it)| *it == layout)
+        self.rest.is_like(layout) || self.chapters.iter().any(|(_, it)| it.is_like(layout))
     }
 
     /// Splits `span` where the layout changes.
@@ -200,6 +221,9 @@ impl Default for Story {
 impl Story {
     /// The word in a chapter's `show` setting that draws the bytes of the record named beside it.
     pub const BYTES: &str = "bytes";
+
+    /// The word in a chapter's `show` setting that draws the data loss and the downtime on a clock.
+    pub const CLOCK: &str = "clock";
 
     /// The first chapter that is positioned at or after `steps`.
     fn next_chapter(&self, steps: u64) -> Option<&StoryChapter> {

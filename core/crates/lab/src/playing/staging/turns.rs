@@ -71,8 +71,8 @@ impl TurnsKey {
     fn of(run: &Run, reader: &ReaderState, beside: &SideBySide) -> Self {
         let branch = run.branch();
         let layouts = reader.layouts(run, &branch.whole().timeline);
-        let layouts = Some(layouts)
-            .filter(|it| it.has(StageLayout::Clients) || it.has(StageLayout::Messages));
+        let layouts =
+            Some(layouts).filter(|it| StageLayout::ALL[1..].iter().any(|other| it.has(*other)));
         let own_part = layouts.is_some().then(|| {
             let is_task = reader.task_start(run).is_some();
             (is_task, reader.unplanned_from(run), reader.own_from(run))

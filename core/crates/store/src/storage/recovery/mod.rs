@@ -98,6 +98,9 @@ pub struct RecoverOptions {
     pub longest: i32,
     /// Stop after this transaction, for a restore to a point in time.
     pub until: Option<Zxid>,
+    /// Stop at `until` even inside a snapshot's fuzzy range, instead of taking an older snapshot.
+    /// The tree may then be one that never existed, so this is only for showing it.
+    pub stops_in_fuzzy_range: bool,
 }
 
 impl RecoverOptions {
@@ -116,6 +119,7 @@ impl RecoverOptions {
         extended_types: true,
         longest: LENGTH_MAX,
         until: None,
+        stops_in_fuzzy_range: false,
     };
 
     pub const V3_9_4: Self = Self {

@@ -340,7 +340,8 @@ impl Recovering {
         if let Some((file, seen)) = self.chosen.take() {
             let unrepaired = seen > log_ends && !seen.is_epoch_start();
             let too_new = options.until.is_some_and(|until| seen > until);
-            if unrepaired && (options.snapshot_must_be_repaired || too_new) {
+            let is_wanted = too_new && options.stops_in_fuzzy_range;
+            if unrepaired && (options.snapshot_must_be_repaired || too_new) && !is_wanted {
                 self.given_up += replay.log.bytes_done();
                 self.recovery.report.push(Finding::SnapshotUnrepaired {
                     file,

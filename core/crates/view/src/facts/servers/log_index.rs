@@ -36,6 +36,9 @@ const ZXID_AT: u64 = 12 + 8 + 4;
 /// Snapshots of up to this many bytes are read completely to check them. Of a larger one, only the end is checked.
 const MOST_READ: u64 = 1 << 18;
 
+/// A run knows the offset of every so many records, so that reading one need not pass all before it.
+const STRIDE: usize = 128;
+
 /// The indexes of all logs.
 #[derive(Clone, Debug, Default)]
 pub struct LogIndex {
@@ -94,6 +97,18 @@ pub(crate) struct Logged {
     pub(crate) stamp: Stamp,
     pub(crate) durable: bool,
     pub(crate) damage: Option<RecordDamage>,
+}
+
+/// Records of one file whose zxids are consecutive, and that are all durable or all not. A damaged
+/// record is a run of its own.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct RecordRun {
+    pub(crate) first: Zxid,
+    pub(crate) last: Zxid,
+    pub(crate) damage: Option<RecordDamage>,
+    pub(crate) is_durable: bool,
+    /// The offsets of the first record and of every [`STRIDE`]th after it.
+    offsets: Arc<[u64]>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -211,6 +226,18 @@ impl WholeLog {
     }
 }
 
+impl RecordRun {
+    /// The offset and the zxid of a record at or shortly before `zxid`, or else of the first.
+    pub(crate) fn offset_before(&self, zxid: Zxid) -> (u64, Zxid) {
+        let skipped = zxid.clamp(self.first, self.last).0.abs_diff(self.first.0);
+        let nth = skipped as usize / STRIDE;
+        (
+            self.offsets[nth],
+            Zxid(self.first.0 + (nth * STRIDE) as i64),
+        )
+    }
+}
+
 impl IndexedRecord {
     const fn logged(&self, durable_end: u64) -> Logged {
         Logged {
@@ -233,6 +260,39 @@ impl LogIndex {
         };
         let files = log_files(disk).into_iter().filter_map(file).collect();
         WholeLog { files, snapshots }
+    }
+
+    /// All records of one log file, in the order of the file.
+    pub(crate) fn runs(
+        &mut self,
+        server: ServerId,
+        disk: &Disk,
+        name: &FileName,
+    ) -> Vec<RecordRun> {
+        let Some(content) = disk.content(name) else {
+            return Vec::new();
+        };
+        let (durable, entries) = (
+            durable_end(disk, name),
+            &self.index(server, name, content).entries,
+        );
+        let start = |at: usize| at.checked_sub(1).map_or(HEADER_LEN, |it| entries[it].end);
+        let (mut runs, mut at) = (Vec::new(), 0);
+        for run in entries.chunk_by(|one, next| {
+            (one.damage, next.damage) == (None, None)
+                && one.zxid.0.checked_add(1) == Some(next.zxid.0)
+                && (one.end <= durable) == (next.end <= durable)
+        }) {
+            runs.push(RecordRun {
+                first: run[0].zxid,
+                last: run[run.len() - 1].zxid,
+                damage: run[0].damage,
+                is_durable: run[0].end <= durable,
+                offsets: (at..at + run.len()).step_by(STRIDE).map(start).collect(),
+            });
+            at += run.len();
+        }
+        runs
     }
 
     /// The newest `most` records of a server that are not newer than `until`, together with its snapshots and the state of

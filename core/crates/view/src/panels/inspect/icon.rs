@@ -39,7 +39,7 @@ impl Offer {
             Operation::Write(_) => MenuIcon::Write,
             Operation::Ask(_, request) => of_request(request),
             Operation::Connect(_) => MenuIcon::Add,
-            Operation::LoseAllDisks => MenuIcon::Delete,
+            Operation::LoseAllDisks | Operation::RestoreTo(..) => MenuIcon::Delete,
             Operation::WhatIf(PastChange::Late(..)) => MenuIcon::Slow,
             Operation::WhatIf(_) => MenuIcon::Kill,
         }

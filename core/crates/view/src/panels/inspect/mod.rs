@@ -34,7 +34,7 @@ mod znode;
 pub use crate::words::caption::source;
 pub use icon::MenuIcon;
 pub use menu::{MenuItem, MenuPage, RefusalCheck};
-pub use operation::{Offer, Offers, Operation, PastChange};
+pub use operation::{Offer, Offers, Operation, PastChange, RestoreSource};
 pub use source::Citation;
 pub use vault::{undone, vault_is_ours};
 pub use znode::next_write;

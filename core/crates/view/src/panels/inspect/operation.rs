@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use zablab_sim::world::Command;
 use zablab_store::base::{Duration, ServerId, Text};
-use zablab_store::model::Request;
+use zablab_store::model::{Request, Zxid};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Operation {
@@ -25,6 +25,17 @@ pub enum Operation {
     WhatIf(PastChange),
     /// Cuts the power of every server and empties its disk.
     LoseAllDisks,
+    /// Restores all servers to a zxid.
+    RestoreTo(Zxid, RestoreSource),
+}
+
+/// The files from which [`Operation::RestoreTo`] restores.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RestoreSource {
+    /// A backup in the vault, by its name.
+    Backup(String),
+    /// A new cold backup of this server, which begins with the snapshot of this zxid.
+    Disk(ServerId, Zxid),
 }
 
 /// One change to the past. The user's later commands are replayed after it.

@@ -13,6 +13,7 @@ use super::vault::VaultFacts;
 use crate::facts::incidents::is_stale_reply;
 use crate::facts::members::quorum;
 use crate::facts::servers::cover;
+use crate::facts::servers::disk::DiskFacts;
 use crate::facts::servers::epochs::{epochs_of, epochs_on_disk};
 use crate::facts::servers::files::{DiskFiles, FileCache};
 use crate::facts::servers::log_index::LogIndex;
@@ -44,6 +45,8 @@ pub(crate) struct StateBuilder<'a> {
     pub(crate) logs: &'a mut LogIndex,
     /// The cache of decoded files. It is `None` if the lesson's simplified picture shows no files, and then no files are read.
     pub(crate) snapshots: Option<&'a mut FileCache>,
+    /// Whether to read all files of each disk, for the storage view.
+    pub(crate) reads_disks: bool,
     /// The writes that the lesson is about. They stay in a server's list of records even when only a snapshot contains them.
     pub(crate) named: &'a [Arc<Record>],
     /// The server whose files the picture lists by name, if any.
@@ -122,6 +125,8 @@ impl StateBuilder<'_> {
             files: (self.snapshots.as_mut()).map_or_else(DiskFiles::default, |it| {
                 DiskFiles::of(host, config, log.snapshot, it)
             }),
+            disk: (self.snapshots.as_mut().filter(|_| self.reads_disks))
+                .map(|it| Arc::new(DiskFacts::of(host, config, self.logs, it))),
             listing: match self.snapshots.as_mut().filter(|_| self.listed == Some(id)) {
                 Some(cache) => listing::of(host, config, cache),
                 None => Vec::new(),

@@ -21,7 +21,7 @@ use crate::facts::incidents::is_stale_reply;
 use crate::facts::servers::files::FileCache;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::writes::{Notes, Writes};
-use crate::stage::story::{Story, StoryChapter};
+use crate::stage::story::{StageLayout, Story, StoryChapter};
 use crate::telling::moves::{Move, MoveKind, MovePosition, RestorePart, acts, recovery};
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::Decision;
@@ -78,6 +78,7 @@ pub(crate) struct StageReplay<'a> {
     notes: &'a Notes,
     logs: LogIndex,
     snapshots: Option<FileCache>,
+    reads_disks: bool,
     named: Vec<Arc<Record>>,
     /// The most recently read state of the vault.
     pub(crate) vault: Arc<VaultFacts>,
@@ -98,11 +99,14 @@ impl<'a> StageReplay<'a> {
             .chapters
             .iter()
             .filter(|it| it.pointed.iter().any(is_bytes));
+        let reads_disks = story.layouts.has(StageLayout::Storage(None));
         Self {
             timeline,
             notes,
             logs: LogIndex::default(),
-            snapshots: (!story.is_bare || story.shows_snapshots).then(FileCache::default),
+            reads_disks,
+            snapshots: (!story.is_bare || story.shows_snapshots || reads_disks)
+                .then(FileCache::default),
             named: story.records(timeline),
             vault: Arc::default(),
             listed: story.lists_files_of,
@@ -329,6 +333,7 @@ impl<'a> StageReplay<'a> {
             writes: Writes::at(world, self.timeline.monitor(), self.notes),
             logs: &mut self.logs,
             snapshots: self.snapshots.as_mut(),
+            reads_disks: self.reads_disks,
             named: &self.named,
             listed: self.listed,
         }

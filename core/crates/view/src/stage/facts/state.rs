@@ -9,6 +9,7 @@ use std::sync::Arc;
 use super::listing::ListedFile;
 use super::members::Lists;
 use super::vault::VaultFacts;
+use crate::facts::servers::disk::DiskFacts;
 use crate::facts::servers::files::DiskFiles;
 use crate::facts::servers::log_index::RecordDamage;
 use crate::facts::servers::ranges::ZxidRanges;
@@ -84,6 +85,8 @@ pub struct Server {
     /// How far the server's wall clock is ahead of the true time.
     pub(crate) clock_offset_ms: i64,
     pub(crate) files: DiskFiles,
+    /// `None` if no part of the run is shown in the storage view.
+    pub(crate) disk: Option<Arc<DiskFacts>>,
     /// All files of the server if the lesson lists them, and otherwise empty.
     pub(crate) listing: Vec<ListedFile>,
     /// The reason why the server refuses to start, if it does.
