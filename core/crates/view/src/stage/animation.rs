@@ -16,6 +16,7 @@ use super::layout::geometry::{Area, Coarse, area, point};
 use super::layout::plan::StagePlan;
 use super::marks::{self, Entrance, Layer, Mark};
 use super::shot::Shot;
+use super::storage::StorageControls;
 use super::svg::{Label, Picture};
 use super::timing::{CHANGE, HANDOVER, LEAD, LOSS, PAN, REST, STAGGER, TIMEOUT, Timing};
 use super::wires::{self, Surroundings, Wire};
@@ -38,6 +39,7 @@ pub struct Animation {
     /// In the messages view, everything but the names of the lanes.
     pub(super) chart: Option<ChartPicture>,
     pub(crate) scroll: Option<TreeScroll>,
+    pub(super) storage: Option<StorageControls>,
 }
 
 impl Animation {
@@ -95,6 +97,7 @@ impl Animation {
             delayed: Vec::from_iter(shot.after.waiting.iter().map(|it| it.labelled.clone())),
             plan: plan.clone(),
             chart: None,
+            storage: None,
             scroll: None,
             columns,
         };
@@ -151,6 +154,7 @@ impl Animation {
             wires: Vec::new(),
             delayed: Vec::new(),
             chart: None,
+            storage: None,
             scroll: None,
         }
     }

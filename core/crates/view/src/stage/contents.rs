@@ -8,6 +8,10 @@ use super::svg::SvgGroup;
 impl Animation {
     /// Whether the group is a record, a znode, a snapshot, or a card such as that of a file.
     pub fn shows_data(&self, group: &SvgGroup) -> bool {
+        if self.storage.is_some() {
+            let data = self.mark_of(group).and_then(|it| it.mark.data.as_ref());
+            return data.is_some_and(|it| it.0 != "server");
+        }
         use Shape::{Card, Copy, Entry, Node, Snapshot, ZnodeCard};
         matches!(
             self.mark_of(group).map(|it| &it.mark.shape),

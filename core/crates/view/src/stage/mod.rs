@@ -24,7 +24,7 @@
 //! ```
 //!
 //! `client_view` is a second layout of the same shots, with one tree and the clients instead of the servers.
-//! `chart` is a third, a sequence chart of the messages.
+//! `chart` is a third, a sequence chart of the messages, and `storage` shows one server's files.
 //!
 //! Text is measured with a table of widths, so the same run gives the same picture everywhere. A label uses the longest of its
 //! forms that fits, and is omitted if none does. The classes of the SVG are styled in `static/stage.css`.
@@ -73,7 +73,10 @@ pub use layout::geometry::Area;
 pub use legend::{article_legend, legend};
 pub use sequence::Stage;
 pub use shot::Shot;
-pub use storage::default_storage_server;
+pub use storage::{
+    HeadKey, ReplayHead, StorageButton, StorageControls, StorageFocus, StoragePress,
+    default_storage_server,
+};
 pub use story::{
     Layouts, NamedWrite, Overlay, Presentation, StageLayout, Story, StoryChapter, Which,
 };

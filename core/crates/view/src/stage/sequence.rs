@@ -13,6 +13,7 @@ use super::facts::scene::Scene;
 use super::facts::{compose, lingering};
 use super::layout::outline::Outline;
 use super::shot::Shot;
+use super::storage::{StorageFocus, StorageHistory};
 use super::story::{Overlay, Presentation, StageLayout, Story};
 use super::summary::MoveToSum;
 use crate::Text;
@@ -38,6 +39,8 @@ pub struct Stage {
     outline: Arc<Outline>,
     /// `None` if no part of the run is shown in the messages view.
     chart: Option<Arc<Chart>>,
+    /// The same for the storage view.
+    storage: Option<Arc<StorageHistory>>,
 }
 
 impl Stage {
@@ -68,8 +71,10 @@ impl Stage {
                 moves::of_span(timeline, part, stops, emphasis, unplanned)
             };
             moves.extend(match layout {
-                StageLayout::Servers | StageLayout::Storage(_) => {
-                    of_protocol(part, moves::ViewDetail::SERVERS)
+                StageLayout::Servers => of_protocol(part, moves::ViewDetail::SERVERS),
+                StageLayout::Storage(server) => {
+                    let server = server.unwrap_or_else(|| super::default_storage_server(timeline));
+                    of_protocol(part, moves::ViewDetail::storage(server))
                 }
                 StageLayout::Messages => of_protocol(part, moves::ViewDetail::MESSAGES),
                 StageLayout::Clients => {
@@ -98,6 +103,8 @@ impl Stage {
         }
         let chart = (story.layouts.has(StageLayout::Messages))
             .then(|| Arc::new(Chart::of((timeline, notes), &span, &moves, &story)));
+        let storage = (story.layouts.has(StageLayout::Storage(None)))
+            .then(|| Arc::new(StorageHistory::of(timeline, &scenes, &moves)));
         let outline = Outline::of(&scenes, story, timeline, &span);
         for it in &mut moves {
             it.line = it.phrase.worded(&outline.wording());
@@ -108,6 +115,7 @@ impl Stage {
             scenes,
             outline: Arc::new(outline),
             chart,
+            storage,
         }
     }
 
@@ -175,6 +183,8 @@ impl Stage {
         }
         let chart = (story.layouts.has(StageLayout::Messages))
             .then(|| Arc::new(Chart::of_newest((timeline, notes), &moves[0], &story)));
+        let storage = (story.layouts.has(StageLayout::Storage(None)))
+            .then(|| Arc::new(StorageHistory::of(timeline, &scenes, &moves)));
         let mut outline = Outline::of(&scenes, story, timeline, &span);
         outline.keep_steady(before.map(|it| &*it.outline));
         if !is_animated {
@@ -186,6 +196,7 @@ impl Stage {
             scenes,
             outline: Arc::new(outline),
             chart,
+            storage,
         })
     }
 
@@ -276,6 +287,10 @@ impl Stage {
             after: Arc::clone(&self.scenes[moves]),
             outline: Arc::clone(&self.outline),
             chart: self.chart.clone().map(|it| (it, moves)),
+            storage: self.storage.clone().map(|it| (it, moves)),
+            focus: StorageFocus::default(),
+            trial: None,
+            can_act: false,
             overlay,
             is_interactive: false,
             extra_memory: None,

@@ -15,6 +15,7 @@ use super::layout::needs::Needs;
 use super::layout::outline::Outline;
 use super::layout::plan::{StagePlan, least_zoom};
 use super::marks::{bytes_height, close_ups_height};
+use super::storage::{ShotStorage, StorageFocus, StorageHistory, Trial};
 use super::story::{Overlay, Presentation, StageLayout, Story};
 use super::table::{self, Table};
 use super::timing::Timing;
@@ -32,6 +33,12 @@ pub struct Shot {
     pub(crate) outline: Arc<Outline>,
     /// If the stage has a messages view: its chart, and the number of this move in it.
     pub(super) chart: Option<(Arc<Chart>, usize)>,
+    /// If the stage has a storage view: its history, and the number of this move in it.
+    pub(super) storage: Option<(Arc<StorageHistory>, usize)>,
+    pub(super) focus: StorageFocus,
+    pub(super) trial: Option<Arc<Trial>>,
+    /// Whether the storage view offers what changes the run, such as a flip or a restore.
+    pub(crate) can_act: bool,
     pub(crate) overlay: Overlay,
     pub(crate) is_interactive: bool,
     /// `None` if the picture must stay within its box.
@@ -48,6 +55,7 @@ impl PartialEq for Shot {
             && self.overlay == other.overlay
             && self.presentation == other.presentation
             && self.named == other.named
+            && (&self.focus, self.can_act) == (&other.focus, other.can_act)
             && self.is_interactive == other.is_interactive
     }
 }
@@ -73,6 +81,9 @@ impl Shot {
         let size = (width.max(1) as f32, height.max(1) as f32);
         if let Some(chart) = ShotChart::of(self) {
             return chart.animation(size, lang, overflow);
+        }
+        if let Some(storage) = ShotStorage::of(self) {
+            return storage.animation(size, lang, matches!(overflow, Overflow::Scrolls(_)));
         }
         match self.client_picture(lang) {
             Some(picture) => picture.animation(size, overflow),
@@ -192,7 +203,7 @@ impl Shot {
         match self.presentation.layout {
             StageLayout::Messages if self.chart.is_some() => StageLayout::Messages,
             StageLayout::Clients if self.after.client_side.is_some() => StageLayout::Clients,
-            layout @ StageLayout::Storage(_) => layout,
+            _ if let Some(it) = ShotStorage::of(self) => StageLayout::Storage(Some(it.server())),
             _ => StageLayout::Servers,
         }
     }
@@ -202,6 +213,9 @@ impl Shot {
     pub fn min_height(&self, width: u32, lang: Lang) -> u32 {
         if let Some(chart) = ShotChart::of(self) {
             return chart.min_height(width.max(1) as f32) as u32 + 1;
+        }
+        if let Some(storage) = ShotStorage::of(self) {
+            return storage.min_height(width.max(1) as f32) as u32 + 1;
         }
         if let Some(picture) = self.client_picture(lang) {
             return picture.min_height(width.max(1) as f32) as u32 + 1;
@@ -263,15 +277,14 @@ impl Shot {
         heights.fold(0.0, f32::max)
     }
 
-    /// Whether the chapter asks for the bytes of a record, and that record was found.
-    pub fn has_record_bytes(&self) -> bool {
-        self.after.bytes.is_some()
-    }
-
     /// Whether a box of this size shows the log rows that matter without shrinking the picture.
     pub fn fits(&self, width: u32, height: u32, lang: Lang) -> bool {
         if let Some(chart) = ShotChart::of(self) {
             return chart.fits(width, height);
+        }
+        if self.layout().is_storage() {
+            // The files need both the width and the rows.
+            return width >= 900 && height >= 400;
         }
         if self.layout() == StageLayout::Clients {
             return self.min_height(width, lang) <= height;
@@ -292,6 +305,12 @@ impl Shot {
             is_interactive,
             ..self
         }
+    }
+
+    /// Sets whether the storage view offers to flip a bit and to restore.
+    #[must_use]
+    pub fn acting(self, can_act: bool) -> Self {
+        Self { can_act, ..self }
     }
 
     pub const fn is_interactive(&self) -> bool {
@@ -320,6 +339,7 @@ impl Shot {
         match self.is_still() {
             true => 0,
             false if let Some(chart) = ShotChart::of(self) => chart.motion_ms() as u32,
+            false if let Some(storage) = ShotStorage::of(self) => storage.motion_ms() as u32,
             false if self.layout() == StageLayout::Clients => {
                 client_view::motion_ms(&self.after) as u32
             }
@@ -331,6 +351,9 @@ impl Shot {
     pub fn table(&self, lang: Lang) -> Table {
         if let Some(chart) = ShotChart::of(self) {
             return chart.table(lang);
+        }
+        if let Some(storage) = ShotStorage::of(self) {
+            return storage.table(lang);
         }
         self.client_picture(lang)
             .map_or_else(|| table::of(self, lang), |it| it.table())

@@ -29,6 +29,9 @@ pub struct Pressable {
 impl Animation {
     /// Everything that can be pressed after the motion has ended. Nested targets come after their containers.
     pub fn pressables(&self) -> Vec<Pressable> {
+        if let Some(controls) = &self.storage {
+            return controls.menus.clone();
+        }
         let mut all: Vec<Pressable> = Vec::new();
         for it in self.final_marks().filter_map(|it| self.pressable(it)) {
             // A backup may be drawn as several elements, so merge their areas into one clickable target.

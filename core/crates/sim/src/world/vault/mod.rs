@@ -298,6 +298,18 @@ impl Vault {
         Ok(manifests.map(link).collect())
     }
 
+    /// Reassembles the files of a backup and its ancestors, as they were in the server's `version-2` directory.
+    pub fn put_together(&self, name: &str) -> Result<BTreeMap<FileName, Content>, Refusal> {
+        let refused = |why| Refusal::NotRestorable {
+            name: name.to_owned(),
+            why: NotThere::Backup(why),
+        };
+        let links = self.links(name).map_err(refused)?;
+        let mut work = Assembling::new(links).map_err(refused)?;
+        while !work.advance(u64::MAX).map_err(refused)? {}
+        Ok(work.finish())
+    }
+
     fn found(&self, name: &str) -> Result<Arc<Backup>, Refusal> {
         let found = self.get(name).cloned();
         found.ok_or_else(|| Refusal::NoBackup(name.to_owned()))
@@ -430,7 +442,7 @@ impl World {
         }
         let files = match &backup.parts {
             Some(_) => backup.files.clone(),
-            None => self.put_together(name)?,
+            None => self.vault.put_together(name)?,
         };
         self.host_mut(to).replace_disk(&files);
         let bytes = files.values().map(Content::data_end).sum();
@@ -440,18 +452,6 @@ impl World {
             bytes,
         }));
         Ok(())
-    }
-
-    /// Reassembles the files of a backup and its ancestors, as they were in the server's `version-2` directory.
-    pub fn put_together(&self, name: &str) -> Result<BTreeMap<FileName, Content>, Refusal> {
-        let refused = |why| Refusal::NotRestorable {
-            name: name.to_owned(),
-            why: NotThere::Backup(why),
-        };
-        let links = self.vault.links(name).map_err(refused)?;
-        let mut work = Assembling::new(links).map_err(refused)?;
-        while !work.advance(u64::MAX).map_err(refused)? {}
-        Ok(work.finish())
     }
 
     /// Checks by a trial recovery whether a backup can be restored.

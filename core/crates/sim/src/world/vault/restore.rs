@@ -125,7 +125,7 @@ impl World {
         let restored = work.restored().expect("it was said to be done");
         let base = base.map_or(Zxid::ZERO, |base| base.zxid);
         let forks = self.vault.forks.clone();
-        let history = History::of(&self.put_together(name)?, base, restored.zxid, forks);
+        let history = History::of(&self.vault.put_together(name)?, base, restored.zxid, forks);
         let declared = Declared {
             backup: name.as_str().into(),
             servers: order.to.clone().into(),

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use super::files::{FileCache, SnapshotFile};
 use super::log_index::{LogIndex, RecordRun};
+use super::ranges::ZxidRanges;
 use zablab_sim::protocol::Config;
 use zablab_sim::world::Host;
 use zablab_store::base::Order;
@@ -97,6 +98,14 @@ impl DiskFacts {
             .runs()
             .filter(move |(_, it)| it.damage.is_none() && it.last > zxid);
         runs.flat_map(move |it| self.records(it, zxid.next()).map(|(_, record)| record))
+    }
+
+    /// The zxids of all records, also of the damaged ones.
+    pub(crate) fn zxids(&self) -> ZxidRanges {
+        let mut zxids = ZxidRanges::default();
+        self.runs()
+            .for_each(|(_, it)| zxids.add((it.first, it.last)));
+        zxids
     }
 
     pub(crate) fn runs(&self) -> impl DoubleEndedIterator<Item = (&FileName, RecordRun)> {

@@ -227,6 +227,16 @@ impl WholeLog {
 }
 
 impl RecordRun {
+    pub(crate) fn contains(&self, zxid: Zxid) -> bool {
+        (self.first..=self.last).contains(&zxid)
+    }
+
+    /// The zxid of a record that begins at or shortly before `offset`, unless the run begins later.
+    pub(crate) fn zxid_before(&self, offset: u64) -> Option<Zxid> {
+        let nth = self.offsets.iter().rposition(|it| *it <= offset)?;
+        Some(Zxid(self.first.0 + (nth * STRIDE) as i64))
+    }
+
     /// The offset and the zxid of a record at or shortly before `zxid`, or else of the first.
     pub(crate) fn offset_before(&self, zxid: Zxid) -> (u64, Zxid) {
         let skipped = zxid.clamp(self.first, self.last).0.abs_diff(self.first.0);

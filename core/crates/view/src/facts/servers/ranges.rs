@@ -7,6 +7,28 @@ use zablab_store::model::Zxid;
 pub(crate) struct ZxidRanges(Vec<(Zxid, Zxid)>);
 
 impl ZxidRanges {
+    pub(crate) fn of(range: (Zxid, Zxid)) -> Self {
+        Self(vec![range])
+    }
+
+    /// The zxids that `other` lacks.
+    pub(crate) fn without(&self, other: &Self) -> Self {
+        let mut rest = Vec::new();
+        for &(first, last) in &self.0 {
+            let mut from = Some(first);
+            let later = &other.0[other.0.partition_point(|it| it.1 < first)..];
+            for hole in later.iter().take_while(|it| it.0 <= last) {
+                rest.extend(
+                    from.filter(|it| *it < hole.0)
+                        .map(|it| (it, Zxid(hole.0.0 - 1))),
+                );
+                from = (hole.1 < last).then(|| Zxid(hole.1.0 + 1));
+            }
+            rest.extend(from.map(|it| (it, last)));
+        }
+        Self(rest)
+    }
+
     pub(crate) fn add(&mut self, (mut first, mut last): (Zxid, Zxid)) {
         let at = self
             .0

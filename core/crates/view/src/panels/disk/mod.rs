@@ -8,7 +8,7 @@
 //! that recovery uses, and this module only describes them.
 
 mod file;
-mod meaning;
+pub(crate) mod meaning;
 mod outlook;
 
 pub use self::file::{

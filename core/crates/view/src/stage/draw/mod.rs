@@ -6,6 +6,7 @@ pub(crate) mod icon;
 mod machine;
 mod record;
 mod storage;
+mod tile;
 
 pub(crate) use client_view::{Trail, ZnodeCard};
 pub(crate) use copy::{CopyBox, CopyLook};
@@ -13,6 +14,8 @@ pub(crate) use icon::StageIcon;
 pub(crate) use machine::ServerToken;
 pub(crate) use record::RecordBox;
 pub(crate) use storage::{SnapshotShape, TextBox};
+
+pub(crate) use tile::{Tile, TileTrim};
 
 use super::facts::members::SiteFaults;
 use super::layout::geometry::{Area, Coarse, Fine, Point, Route, Track, area, point};
@@ -89,6 +92,9 @@ pub(crate) enum Shape {
     Node(ZnodeShape),
     ZnodeCard(ZnodeCard),
     Trail(Trail),
+    Tile(Tile),
+    /// Straight lines through these points, with the given CSS class. It ignores its box.
+    Polyline(Vec<Point>, &'static str),
     /// Three dots, one above the other, for omitted things whose number has no room.
     More,
     /// A placeholder for a voter or a log record. A filled slot has a text and a colour class.
@@ -155,7 +161,7 @@ pub fn definitions() -> String {
         )
     };
     format!(
-        "<defs>{}{}</defs>",
+        r#"<defs>{}{}<pattern id="stage-fuzzy" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="5" height="5" class="pattern-fuzzy"/><circle cx="2" cy="2" r=".9" class="dot-fuzzy"/></pattern></defs>"#,
         pattern("durable", 5),
         pattern("off", 7)
     )
@@ -335,6 +341,8 @@ impl Shape {
             Self::Node(node) => node.draw(c, place, m),
             Self::ZnodeCard(card) => card.draw(c, place),
             Self::Trail(trail) => trail.draw(c, place, level, m),
+            Self::Tile(tile) => tile.draw(c, place),
+            Self::Polyline(corners, class) => c.line(corners, class),
             Self::More => {
                 for down in [-4.5, 0.0, 4.5] {
                     c.circle(point(center.x, center.y + down), 1.4, "fill-hue hue-slate");

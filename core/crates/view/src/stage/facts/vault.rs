@@ -23,6 +23,8 @@ pub(crate) struct VaultFacts {
     pub(crate) is_cut: bool,
     /// The restore of the whole ensemble that is in progress.
     pub(crate) restore: Option<Restore>,
+    /// The files, for a trial replay.
+    pub(crate) stored: vault::Vault,
 }
 
 #[derive(Clone, Debug)]
@@ -132,6 +134,7 @@ impl VaultFacts {
         Self {
             backups,
             is_cut: vault.cut,
+            stored: vault.clone(),
             restore: Restore::running(writes),
         }
     }

@@ -72,7 +72,7 @@ pub(crate) fn backup_words(backup: &BackupFacts, outline: &Outline, lang: Lang) 
 
 impl BackupWords {
     /// The name, after the ✓ or ✕ of the status, for when the status has no line of its own.
-    pub(super) fn signed_name(&self) -> String {
+    pub(crate) fn signed_name(&self) -> String {
         format!("{}{}", self.sign(), self.name)
     }
 
@@ -137,7 +137,7 @@ pub(super) const fn look(status: &BackupStatus) -> (&'static str, &'static str) 
 }
 
 /// The value of a backup's `data-state` attribute.
-pub(super) const fn state_word(status: &BackupStatus) -> &'static str {
+pub(crate) const fn state_word(status: &BackupStatus) -> &'static str {
     match status {
         BackupStatus::Copying(_) => "copying",
         BackupStatus::Stopped(_) => "stopped",

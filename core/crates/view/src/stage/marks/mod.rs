@@ -30,7 +30,7 @@ mod tree;
 mod vault;
 mod vault_records;
 
-pub(crate) use backup::backup_words;
+pub(crate) use backup::{backup_name, backup_words, state_word as backup_state};
 pub(crate) use bytes::{bytes_height, bytes_title, field_name};
 pub(crate) use client::{client_status, name_staleness};
 pub(crate) use delays::delay_words;

@@ -17,7 +17,8 @@ use super::subject::{FoldableActivity, MoveSubject};
 use super::view_detail::ViewDetail;
 use super::{minor, recovery};
 use crate::facts::episodes::Episodes;
-use zablab_store::base::Duration;
+use zablab_sim::world::End;
+use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::Zxid;
 
 /// Which parts of a run are shown message by message. Any part that is not selected here is merged into a single move.
@@ -197,7 +198,7 @@ impl Folding<'_> {
         if !self.focus.is_strict {
             add_repetitions_of_lesson(&mut repeated, &way, (self.focus, self.episodes));
         }
-        joined(grouped(&way, self.focus, &repeated), way, self)
+        joined(grouped(&way, (self.focus, self.view), &repeated), way, self)
     }
 }
 
@@ -265,7 +266,7 @@ fn joined(
 /// moves. Clients connect at any time, so a move that opens a session can merge with neighbours of any topic.
 fn grouped(
     way: &[OpenMove],
-    focus: &Focus,
+    (focus, view): (&Focus, ViewDetail),
     repeated: &[Option<Treatment>],
 ) -> Vec<(Treatment, usize)> {
     let mut groups: Vec<(Treatment, usize)> = Vec::new();
@@ -273,6 +274,12 @@ fn grouped(
     for (at, draft) in way.iter().enumerate() {
         let focus = draft.facts.detail.focus(focus);
         let treatment = match repeated[at].unwrap_or_else(|| focus.treatment(way, at, proposed)) {
+            Treatment::Shown
+                if let Some(server) = view.disk_of
+                    && let Some(it) = beside_disk(draft, server) =>
+            {
+                it
+            }
             Treatment::Shown if draft.facts.is_minor => Treatment::Skipped,
             treatment => treatment,
         };
@@ -296,7 +303,9 @@ fn grouped(
             (
                 Some((open @ Treatment::Folded(FoldableActivity::Election), count)),
                 Treatment::Folded(FoldableActivity::CatchUp),
-            ) if draft.facts.is_plain_chapter() => (*open, *count) = (treatment, *count + 1),
+            ) if draft.facts.is_plain_chapter() || view.disk_of.is_some() => {
+                (*open, *count) = (treatment, *count + 1)
+            }
             (_, treatment) => groups.push((treatment, 1)),
         }
     }
@@ -328,6 +337,24 @@ fn grouped(
     }
     skip_connections(&mut groups, way);
     groups
+}
+
+/// The storage view draws no messages. Of a write that other views show in detail, it keeps only
+/// the fsync of its own server apart.
+fn beside_disk(draft: &OpenMove, server: ServerId) -> Option<Treatment> {
+    use FoldableActivity::{CatchUp, Election, Write};
+    let is_own_fsync = matches!(
+        draft.subject,
+        MoveSubject::Fsync(..) | MoveSubject::OwnAck(_)
+    ) && draft.facts.actors.contains(&End::Server(server));
+    match draft
+        .topic()
+        .filter(|_| draft.facts.detail != Detail::Pictured)?
+    {
+        Write if is_own_fsync => Some(Treatment::Shown),
+        topic @ (Write | Election | CatchUp) => Some(Treatment::Folded(topic)),
+        _ => None,
+    }
 }
 
 /// Outside a lesson, a client that connects gets a move only if nothing follows. One that only

@@ -28,8 +28,8 @@ use crate::facts::{decisions, vault_events};
 use crate::words::caption::{self, Caption};
 use crate::words::rules::ComparedPromise;
 use zablab_sim::history::classify;
-use zablab_sim::protocol::{ClientPacket, Decision, Effect};
-use zablab_sim::world::{Actor, Cause, Command, Outcome, Payload, Step, VaultEvent, World};
+use zablab_sim::protocol::{ClientPacket, Decision, Effect, Timer};
+use zablab_sim::world::{Actor, Cause, Command, End, Outcome, Payload, Step, VaultEvent, World};
 use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
 use zablab_store::model::Zxid;
 
@@ -181,7 +181,11 @@ impl<'a> Grouping<'a> {
             true => importance = self.incidents.add(step, &known.incidents),
             false => self.incidents.add_planned(step, &known.incidents),
         }
-        if classify::is_background(step) && importance == Importance::Minor {
+        let copying = self.view.disk_of.filter(|it| {
+            step.actor == Actor::Server(*it)
+                && matches!(step.cause, Cause::Timer(Timer::SnapshotWalk))
+        });
+        if classify::is_background(step) && importance == Importance::Minor && copying.is_none() {
             return;
         }
         for outcome in &step.outcomes {
@@ -207,6 +211,10 @@ impl<'a> Grouping<'a> {
             && matches!(&reading, StepDisplay::Shows(subject) if self.is_told_again(subject))
         {
             reading = StepDisplay::LeadsUp;
+        }
+        if let (StepDisplay::LeadsUp, Some(server)) = (&reading, copying) {
+            let caption = Caption::TimerFired(server, Timer::SnapshotWalk);
+            reading = StepDisplay::Shows(MoveSubject::Alone(caption));
         }
         if let (StepDisplay::Interrupts(_), Some(subject)) =
             (&reading, classifying::opening(step, world))
@@ -386,7 +394,14 @@ impl<'a> Grouping<'a> {
             let is_split = self.detail == Detail::ByPhase
                 && self.shows_phases_of_recovery(*it)
                 && (replays(step) || self.drafts[*it].facts.first.as_ref().is_some_and(replays));
-            !is_split && (!self.is_unplanned || self.incidents.are_alike(first, step.id))
+            let is_own_start = matches!(subject, MoveSubject::Recovered { .. })
+                && self.view.disk_of.is_some_and(|own| {
+                    actor == Actor::Server(own)
+                        || self.drafts[*it].facts.actors.contains(&End::Server(own))
+                });
+            !is_split
+                && !is_own_start
+                && (!self.is_unplanned || self.incidents.are_alike(first, step.id))
         });
         // A delayed PROPOSAL may come long after the others.
         let is_same = |it: &OpenMove| it.write == write && it.subject == subject;
@@ -453,19 +468,22 @@ impl<'a> Grouping<'a> {
     /// If a server starts in this step, stores the stages of its recovery. They are read from the server's disk, so `world` must
     /// be the state right after the step.
     pub(super) fn note_recovery(&mut self, step: &Step, world: &World) {
-        if let (Cause::Boot, Actor::Server(id), true) = (
-            &step.cause,
-            step.actor,
-            self.detail.focus(self.focus).recoveries,
-        ) {
-            let singly = self.detail.records_replayed_singly();
+        let (Cause::Boot, Actor::Server(id)) = (&step.cause, step.actor) else {
+            return;
+        };
+        let is_subject = self.view.disk_of == Some(id) && self.detail != Detail::SetUp;
+        if is_subject || self.view.disk_of.is_none() && self.detail.focus(self.focus).recoveries {
+            let singly = match is_subject {
+                true => recovery::SINGLY,
+                false => self.detail.records_replayed_singly(),
+            };
             let parts = recovery::parts(world.host(id), world.config(), singly);
             let meets_damage = parts.iter().any(|it| it.what.is_of_damage());
             let Some(place) = self.places.get(&step.id).map(|it| it.index) else {
                 return;
             };
             self.drafts[place].facts.meets_damage |= meets_damage;
-            if meets_damage || self.shows_phases_of_recovery(place) {
+            if is_subject || meets_damage || self.shows_phases_of_recovery(place) {
                 self.recoveries.insert(step.id, parts);
             }
         }

@@ -56,7 +56,7 @@ impl BackupReplay {
             _ => return None,
         };
         let chain = world.vault().chain(event.backup()).ok()?;
-        let files = world.put_together(event.backup()).ok()?;
+        let files = world.vault().put_together(event.backup()).ok()?;
         let (name, options) = (&chain.first()?.snapshot.as_ref()?.file, trial_options(None));
         let base = snapshot::read(files.get(name)?, name, options.read_rules())
             .ok()?

@@ -4,9 +4,9 @@ use super::classifying::decided;
 use super::facts::MoveFacts;
 use super::together::SharedEvent;
 use crate::words::caption::Caption;
-use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::protocol::zab::election::Criterion;
+use zablab_sim::protocol::{Decision, Timer};
 use zablab_sim::world::{End, VaultEvent};
 use zablab_store::base::{ClientId, Duration, ServerId};
 use zablab_store::model::{Epoch, Zxid};
@@ -160,6 +160,7 @@ impl MoveSubject {
         match (own, next) {
             (Caption::Decided(_, Decision::IgnoredOldRound { .. }), _) => own == next,
             (Caption::Passes { .. }, Caption::Passes { .. }) => true,
+            (Caption::TimerFired(_, Timer::SnapshotWalk), _) => own == next,
             (
                 Caption::Vault(Copying { backup, file, .. }),
                 Caption::Vault(Copying {

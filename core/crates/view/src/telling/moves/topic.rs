@@ -7,7 +7,7 @@ use super::together::SharedEvent;
 use super::{MoveKind, RecoveryPart, RestorePart, expired};
 use crate::words::caption::{self, Caption};
 use zablab_sim::protocol::zab::election::Criterion;
-use zablab_sim::protocol::{Decision, HaltReason};
+use zablab_sim::protocol::{Decision, HaltReason, Timer};
 use zablab_sim::world::{Cause, Command, End, Step, VaultEvent, World};
 use zablab_store::base::ServerId;
 use zablab_store::model::{Record, Zxid};
@@ -306,6 +306,7 @@ fn events_of_caption(caption: &Caption) -> &'static [MoveEvent] {
         Caption::Proposed { .. } => &[Event::Proposal],
         Caption::Acked { .. } => &[Event::Ack],
         Caption::Booted(_) => &[Event::Start],
+        Caption::TimerFired(_, Timer::SnapshotWalk) => &[Event::Snapshot],
         Caption::DiskFailed(_) => &[Event::Refusal, Event::Disk],
         Caption::Stored {
             accepted: false, ..
