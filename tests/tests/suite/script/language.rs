@@ -89,6 +89,7 @@ disk 2 delete file=snapshot.0
 clock 2 +1h
 clock 2 -1500ms
 snapshot 2
+snapshot 2 pace=1s order=z-a
 purge 2 retain=3
 purge 2
 wipe 2
@@ -98,6 +99,9 @@ backup incremental from=2 parent=b1 as=b2
 backup cold from=2 as=b3
 backup hot from=2 as=b4
 backup cold from=2 as=b5
+backup cold from=2 as=b6 snapshot=0
+backup cold from=2 as=b7 snapshot=1.4
+backup full from=2 as=b8 snapshot=Oldest
 backup verify b1
 backup ship from=3 parent=b1 as=s every=5s
 backup verify s-2

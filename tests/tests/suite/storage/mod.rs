@@ -2,7 +2,9 @@
 
 mod corruption;
 mod durability;
+mod fuzzy;
 mod imports;
 mod log_after_snap;
+mod older_snapshot;
 mod restores;
 mod vault;

@@ -29,7 +29,7 @@ fn run(script: &str) -> (Runner, Progress) {
     (runner, progress)
 }
 
-fn finished(script: &str) -> Runner {
+pub(super) fn finished(script: &str) -> Runner {
     let (runner, progress) = run(script);
     assert_eq!(progress, Progress::Finished, "{script}");
     let failed: Vec<&str> = runner
@@ -48,7 +48,7 @@ fn broken(runner: &Runner) -> Vec<Property> {
 }
 
 /// The error with which the script fails.
-fn refused(script: &str) -> String {
+pub(super) fn refused(script: &str) -> String {
     match run(script).1 {
         Progress::Failed(error) => error.to_string(),
         other => panic!("{other:?}: {script}"),

@@ -3,10 +3,11 @@
 use std::sync::Arc;
 
 use zablab_script::scenario::print;
+use zablab_sim::world::vault::{BackupKind, FirstSnapshot, RestoreOrder, RestorePoint, VaultOrder};
 use zablab_sim::world::{Client, ClientState, Command, CrashKind, Endpoint, Recipe, World};
 use zablab_store::base::{Duration, ServerId, Text};
-use zablab_store::model::Request;
-use zablab_view::inspect::{Operation, next_write};
+use zablab_store::model::{Request, Zxid};
+use zablab_view::inspect::{Operation, RestoreSource, free_backup_name, next_write};
 use zablab_view::live::steady_writer;
 use zablab_view::machines;
 
@@ -35,7 +36,7 @@ pub(crate) fn of_operation(world: &World, operation: &Operation) -> Vec<Command>
         }
         Operation::Write(server) => request_via(world, *server, Arc::new(next_write(world))),
         Operation::Ask(server, request) => request_via(world, *server, Arc::clone(request)),
-        Operation::RestoreTo(..) => Vec::new(),
+        Operation::RestoreTo(zxid, source) => restore_to(world, *zxid, source),
         Operation::LoseAllDisks => {
             let running = machines::in_service(world).filter(|host| host.process.is_some());
             let crashes = running.map(|host| Command::Crash {
@@ -47,6 +48,37 @@ pub(crate) fn of_operation(world: &World, operation: &Operation) -> Vec<Command>
         }
         Operation::WhatIf(_) => Vec::new(),
     }
+}
+
+/// Returns a restore of all servers, after the cold backup that it needs if its source is a disk.
+fn restore_to(world: &World, zxid: Zxid, source: &RestoreSource) -> Vec<Command> {
+    let mut commands = Vec::new();
+    let name = match source {
+        RestoreSource::Backup(name) => name.clone(),
+        RestoreSource::Disk(from, snapshot) => {
+            let name = free_backup_name(world, "b");
+            commands.push(Command::Backup {
+                kind: BackupKind::Cold,
+                from: *from,
+                name: name.clone(),
+                snapshot: Some(FirstSnapshot::At(*snapshot)),
+            });
+            name
+        }
+    };
+    commands.push(Command::Vault(VaultOrder::Restore(RestoreOrder {
+        until: Some(RestorePoint::Zxid(zxid)),
+        ..RestoreOrder::whole(&name, in_service(world))
+    })));
+    commands
+}
+
+pub(crate) fn in_service(world: &World) -> Vec<ServerId> {
+    machines::in_service(world).map(|host| host.id).collect()
+}
+
+pub(crate) const fn is_restore(command: &Command) -> bool {
+    matches!(command, Command::Vault(VaultOrder::Restore(_)))
 }
 
 pub(crate) fn is_write(command: &Command) -> bool {
@@ -132,7 +164,9 @@ pub(crate) fn free_names(world: &World) -> impl Iterator<Item = String> {
 pub(crate) fn dry_run(world: &World, commands: &[Command]) -> Result<String, Text> {
     let refusal = match commands {
         [Command::Crash { server, .. } | Command::CrashAt { server, .. }]
-        | [Command::Snapshot(server) | Command::Purge { server, .. }] => world.refuses_up(*server),
+        | [Command::Snapshot(server, _) | Command::Purge { server, .. }] => {
+            world.refuses_up(*server)
+        }
         [Command::Restart(server) | Command::Start(server) | Command::Wipe(server)] => {
             world.refuses_down(*server)
         }

@@ -164,7 +164,7 @@ fn of_command(command: &Command) -> Label {
 /// In English, the verb of the script's line is a word of the reader's language already.
 const fn chinese_name(command: &Command) -> Option<&'static str> {
     Some(match command {
-        Command::Snapshot(_) => "开始快照",
+        Command::Snapshot(..) => "开始快照",
         Command::Backup { .. } | Command::Vault(VaultOrder::Take(_)) => "开始备份",
         Command::Vault(VaultOrder::Verify(_)) => "校验",
         Command::Vault(VaultOrder::Restore(_)) | Command::AdminRestore { .. } => "开始恢复",

@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use zablab_sim::history::Recorded;
-use zablab_sim::world::vault::VaultOrder;
+use zablab_sim::world::vault::{RestorePoint, VaultOrder};
 use zablab_sim::world::{Command, Endpoint};
 use zablab_store::phrase::Phrase;
 use zablab_view::inspect::offers::with_client_sides;
 use zablab_view::writes::WriteId;
 use zablab_view::{Text, caption};
 
+use crate::base::commands::is_restore;
 use crate::playing::controls::acting;
 use crate::playing::player::{Pace, Player};
 use crate::playing::story::variation;
@@ -137,10 +138,11 @@ pub(crate) fn title_of(action: &[Recorded]) -> Text {
             text!("All disks are lost", "所有磁盘丢失")
         }
         [.., last]
-            if matches!(
-                *last.command,
-                Command::Invoke { .. } | Command::Recipe { .. }
-            ) =>
+            if is_restore(&last.command)
+                || matches!(
+                    *last.command,
+                    Command::Invoke { .. } | Command::Recipe { .. }
+                ) =>
         {
             title(&last.command)
         }
@@ -169,9 +171,12 @@ fn title(command: &Command) -> Text {
         Command::Vault(VaultOrder::Take(it)) => {
             text!("Take backup {name}", "创建备份 {name}"; name = it.name)
         }
-        Command::Vault(VaultOrder::Restore(it)) => {
-            text!("Restore {name}", "恢复 {name}"; name = it.name)
-        }
+        Command::Vault(VaultOrder::Restore(it)) => match it.until {
+            Some(RestorePoint::Zxid(zxid)) => {
+                text!("Restore to {zxid}", "恢复到 {zxid}"; zxid = zxid.on_page())
+            }
+            _ => text!("Restore {name}", "恢复 {name}"; name = it.name),
+        },
         _ => caption::Caption::Command(Arc::new(command.clone()))
             .short()
             .without_stop(),

@@ -8,6 +8,7 @@ use zablab_view::moves::MovePosition;
 
 use super::Lab;
 use super::replay::REPLAYED_AT_ONCE;
+use crate::base::notice::NoticeKind;
 use crate::base::unit::Direction;
 use crate::content::task::TaskAction;
 use crate::features::action::Action;
@@ -64,6 +65,12 @@ impl Lab {
             Action::Undo if self.shows_other_run() => {
                 causes::leave_other_run(&mut self.player, &mut self.maps);
                 return self.settle();
+            }
+            Action::Act {
+                operation: ref operation @ Operation::RestoreTo(..),
+                ..
+            } if let Some(why) = self.refusal_of(operation) => {
+                return self.player.status.say(NoticeKind::Refused, why);
             }
             Action::Pause | Action::Hold | Action::Dismiss => {}
             _ => self.player.why = None,

@@ -15,6 +15,7 @@ mod map;
 mod outline;
 mod place;
 mod queries;
+mod refusal;
 pub(crate) mod replay;
 mod rules;
 mod run_file;

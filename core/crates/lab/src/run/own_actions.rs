@@ -3,6 +3,7 @@
 
 use zablab_sim::history::Recorded;
 use zablab_sim::world::Command;
+use zablab_sim::world::vault::VaultOrder;
 use zablab_view::inspect::Operation;
 use zablab_view::inspect::offers::with_client_sides;
 
@@ -52,6 +53,14 @@ impl BranchState {
                 Command::Client { name, .. },
                 Some(Command::Invoke { client, .. } | Command::Recipe { client, .. }),
             ) if name == client => return links + 2,
+            (
+                Command::Backup {
+                    name,
+                    snapshot: Some(_),
+                    ..
+                },
+                Some(Command::Vault(VaultOrder::Restore(order))),
+            ) if links == 0 && *name == order.name => return 2,
             (first, _) if links > 0 => with_client_sides(&before(), vec![first.clone()]),
             (Command::Stop { .. }, Some(next @ Command::Recipe { .. })) if is_write(next) => {
                 return 2;

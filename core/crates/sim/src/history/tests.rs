@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::timeline::INTERVAL;
 use super::{Keep, Recording, StepKind, Timeline, causality};
 use crate::protocol::Config;
+use crate::protocol::WalkOptions;
 use crate::seeds;
 use crate::world::{Actor, Cause, Command, CrashKind, World};
 use zablab_store::base::rng::Subject;
@@ -61,7 +62,7 @@ fn eventful(seed: u64, keep: Keep) -> Timeline {
                 kind: CrashKind::Power,
             },
             1 | 2 => Command::Restart(server),
-            3 => Command::Snapshot(server),
+            3 => Command::Snapshot(server, WalkOptions::default()),
             _ => create(&format!("/n{round}")),
         };
         // Some random commands are refused. That is harmless, because a refused command is not recorded.

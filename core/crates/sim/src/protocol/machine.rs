@@ -48,7 +48,7 @@ pub enum Input {
         conn: ConnId,
     },
     /// An operator asks for a snapshot now.
-    TakeSnapshot,
+    TakeSnapshot(WalkOptions),
     /// Part of a large packet is being transferred on the connection with a peer. This shows that the peer is alive,
     /// although no packet is complete yet.
     Passes(ServerId),
@@ -171,6 +171,15 @@ pub enum Effect {
     Decide(Decision),
     /// The process exits.
     Halt(HaltReason),
+}
+
+/// How a snapshot goes through the tree. A script chooses this to place writes between two znodes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct WalkOptions {
+    /// The time for each znode. With `None`, the whole tree takes a few milliseconds.
+    pub pace: Option<Duration>,
+    /// Whether siblings are copied from the last name to the first.
+    pub is_reversed: bool,
 }
 
 /// A server's timers. At most one of each runs.

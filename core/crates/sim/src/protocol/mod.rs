@@ -23,7 +23,9 @@ pub mod zab;
 
 pub use config::{Config, Range, Site};
 pub use decision::Decision;
-pub use machine::{ClientPacket, Effect, HaltReason, Input, Outbox, ServerPacket, Timer};
+pub use machine::{
+    ClientPacket, Effect, HaltReason, Input, Outbox, ServerPacket, Timer, WalkOptions,
+};
 pub use membership::Membership;
 pub use rules::Protocol;
 pub use switch::{Profile, Switch, Switches};

@@ -12,8 +12,9 @@ use self::declaration::Declaration;
 use super::aim::AimedFault;
 use super::outside::OutsideAction;
 use super::recipe::Recipe;
-use super::vault::{BackupKind, VaultFault, VaultOrder};
+use super::vault::{BackupKind, FirstSnapshot, VaultFault, VaultOrder};
 use crate::match_command;
+use crate::protocol::WalkOptions;
 use crate::protocol::config::Range;
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::{Ensemble, Epoch, Members, Request, Zxid};
@@ -133,7 +134,7 @@ pub enum Command {
     /// A server's wall clock jumps by this many milliseconds.
     Clock { server: ServerId, by_ms: i64 },
     /// An operator asks for a snapshot.
-    Snapshot(ServerId),
+    Snapshot(ServerId, WalkOptions),
     /// An operator asks for old files to be removed.
     Purge {
         server: ServerId,
@@ -148,6 +149,8 @@ pub enum Command {
         from: ServerId,
         /// The name of the new backup.
         name: String,
+        /// With `None`, a cold backup holds all files.
+        snapshot: Option<FirstSnapshot>,
     },
     /// An operator replaces the files of a server by those of a backup; the server must be down.
     Copy { name: String, to: ServerId },
@@ -242,7 +245,7 @@ impl Command {
             | Self::CrashAt { server, .. }
             | Self::PowerLoss { server, .. }
             | Self::Load { server, .. } => Other(Fault, Server(*server)),
-            Self::Snapshot(server)
+            Self::Snapshot(server, _)
             | Self::Purge { server, .. }
             | Self::AddMachine { server, .. }
             | Self::EditMembers { server, .. }

@@ -29,11 +29,11 @@ impl World {
         let cause = Cause::Command(Arc::clone(command));
         let traps = self.traps.count();
         match &**command {
-            Command::Snapshot(id) => {
+            Command::Snapshot(id, options) => {
                 self.needs_up(*id)?;
                 // A run without history must free its old records, but a purge never deletes the open log file.
                 let input = if self.keeps_history {
-                    Input::TakeSnapshot
+                    Input::TakeSnapshot(*options)
                 } else {
                     Input::RollLog
                 };

@@ -4,7 +4,7 @@ use std::fmt;
 
 use crate::protocol::config::{OBSERVERS_MAX, VOTERS_MAX};
 use zablab_store::base::{ServerId, SessionId, Text};
-
+use zablab_store::model::Zxid;
 use zablab_store::phrase::{Notation, Phrase, ToPhrase};
 use zablab_store::storage::backup::{CannotResume, NotThere};
 
@@ -116,6 +116,8 @@ pub enum Refusal {
     /// The client has no session yet, or it has ended.
     NoSession(String),
     NoLeaderToExpire,
+    /// A backup cannot begin with the snapshot that it names, but it could with these.
+    NoSnapshot(ServerId, Vec<Zxid>),
 }
 
 impl Refusal {
@@ -209,6 +211,16 @@ impl ToPhrase for Refusal {
             Self::NoLeaderToExpire => phrase!(
                 "only a running leader can expire a session; wait for one with `until leader`",
                 "只有运行中的 Leader 才能让会话过期，请先用 until leader 等待"
+            ),
+            Self::NoSnapshot(s, others) if others.is_empty() => phrase!(
+                "server {n} has no usable snapshot; back up another server, or write `snapshot {n}` and `until quiet` first",
+                "服务器 {n} 没有可用的快照。请备份其他服务器，或先写 snapshot {n} 和 until quiet";
+                n = s.0
+            ),
+            Self::NoSnapshot(s, others) => phrase!(
+                "server {n} lacks that snapshot, or cannot recover from it; choose one of these: {list}",
+                "服务器 {n} 没有这份快照，或无法从它恢复。可以改用：{list}";
+                n = s.0, list = Vec::from_iter(others.iter().map(Zxid::to_string)).join(", ")
             ),
             Self::SameEnd => phrase!("both ends are the same", "两端相同"),
             Self::NoBackup(b) => phrase!("there is no backup \"{b}\"", "没有备份 {b}"; b),

@@ -13,6 +13,8 @@ use crate::tree::{ChildName, DataTree, Znode};
 /// The position of a walk over the tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct TreeWalk {
+    /// Whether children are visited from the last name to the first.
+    pub(super) is_reversed: bool,
     started: bool,
     open: Vec<Family>,
     visited: u64,
@@ -30,8 +32,11 @@ struct Family {
 }
 
 impl Family {
-    fn next(&mut self) -> Option<String> {
-        let name = self.children.get(self.done)?;
+    fn next(&mut self, is_reversed: bool) -> Option<String> {
+        let name = match is_reversed {
+            true => self.children.iter().nth_back(self.done)?,
+            false => self.children.get(self.done)?,
+        };
         self.done += 1;
         Some([&self.path, "/", name.as_str()].concat())
     }
@@ -40,6 +45,7 @@ impl Family {
 impl TreeWalk {
     pub(super) fn new() -> Self {
         Self {
+            is_reversed: false,
             started: false,
             open: Vec::new(),
             visited: 0,
@@ -81,7 +87,7 @@ impl TreeWalk {
             return tree.node("").map(|root| (String::new(), root));
         }
         while let Some(family) = self.open.last_mut() {
-            match family.next() {
+            match family.next(self.is_reversed) {
                 None => {
                     self.open.pop();
                 }

@@ -35,7 +35,7 @@ pub(super) fn lines(world: &World, operation: &Operation) -> Vec<String> {
     commands.iter().map(print::command).collect()
 }
 
-pub(super) const fn is_offered(operation: &Operation) -> bool {
+pub(crate) const fn is_offered(operation: &Operation) -> bool {
     match operation {
         Operation::Do(it) => !matches!(it, Command::Invoke { .. } | Command::Recipe { .. }),
         Operation::Isolate(_) => true,

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use zablab_sim::world::Command;
+use zablab_store::base::Text;
 use zablab_view::moves::MovePosition;
 
 use super::{acting, moves};
@@ -166,19 +167,25 @@ pub(crate) fn update(player: &mut Player) {
     }
 }
 
+/// Why the task rules out these commands. Outside a task, nothing does.
+pub(crate) fn refusal(player: &Player, commands: &[Command]) -> Option<Text> {
+    let (reader, run) = (&player.reader, &player.run);
+    let is_refused =
+        reader.is_task_solved(run) || commands.iter().any(|it| reader.task_forbids(run, it));
+    is_refused.then(|| {
+        text!(
+            "The task does not allow that now.",
+            "任务里现在不能这样做。"
+        )
+    })
+}
+
 pub(crate) fn act(player: &mut Player, commands: Vec<Command>, watch: bool) {
     finish_step(player);
     if commands.is_empty() || player.reader.is_task_solved(&player.run) {
         return;
     }
-    if commands
-        .iter()
-        .any(|it| player.reader.task_forbids(&player.run, it))
-    {
-        let why = text!(
-            "The task does not allow that now.",
-            "任务里现在不能这样做。"
-        );
+    if let Some(why) = refusal(player, &commands) {
         return player.status.say(NoticeKind::Refused, why);
     }
     let (before, edition) = (player.position(), player.run.edition());

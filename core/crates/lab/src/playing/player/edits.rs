@@ -7,7 +7,7 @@ use zablab_view::caption;
 use zablab_view::inspect::{Operation, offers};
 
 use super::Player;
-use crate::base::commands::{is_write, of_operation};
+use crate::base::commands::{is_restore, is_write, of_operation};
 use crate::base::notice::NoticeKind;
 use crate::run::BranchState;
 
@@ -74,8 +74,10 @@ impl Player {
         let writes = commands.iter().any(is_write);
         let mut done = Text::default();
         for command in commands {
+            // A backup before a restore only serves it.
+            let names_edit = done.is_empty() || is_restore(&command);
             match branch.perform(command) {
-                Ok(step) if done.is_empty() => done = title(&step, &branch),
+                Ok(step) if names_edit => done = title(&step, &branch),
                 Ok(_) => {}
                 Err(refusal) => return Err((NoticeKind::Refused, refusal.text())),
             }

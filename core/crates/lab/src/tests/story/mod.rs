@@ -28,6 +28,7 @@ mod pace;
 mod picture;
 mod presses;
 mod replaying;
+mod restore_to;
 mod results;
 mod sharing;
 mod slides;

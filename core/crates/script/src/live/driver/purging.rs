@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use zablab_sim::protocol::Effect;
+use zablab_sim::protocol::WalkOptions;
 use zablab_sim::world::{Actor, Command, Outcome, Step, World};
 use zablab_store::base::ServerId;
 use zablab_store::storage::ReadFiles;
@@ -41,7 +42,7 @@ impl Purging {
         *allowance = sizes.fold(LOG_BYTES_MIN, u64::max);
         self.due.extend([
             Command::Purge { server, retain: 3 },
-            Command::Snapshot(server),
+            Command::Snapshot(server, WalkOptions::default()),
         ]);
     }
 

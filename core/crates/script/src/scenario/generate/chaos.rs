@@ -3,6 +3,7 @@
 use super::super::ast::Action;
 use super::super::error::ScriptError;
 use super::{Class, ScenarioGenerator};
+use zablab_sim::protocol::WalkOptions;
 use zablab_sim::protocol::zab::packet::Packet;
 use zablab_sim::world::command::{
     Command, CrashKind, CrashPoint, DiskFault, Endpoint, PacketMatch,
@@ -235,7 +236,7 @@ impl ScenarioGenerator {
         }
         let server = *self.dice.pick(&up);
         if self.dice.chance(2, 3) {
-            return self.perform(Command::Snapshot(server));
+            return self.perform(Command::Snapshot(server, WalkOptions::default()));
         }
         self.perform(Command::Purge { server, retain: 3 })
     }

@@ -118,6 +118,7 @@ impl ScenarioGenerator {
             name: self.backup_name().into(),
             parent,
             order,
+            snapshot: None,
             rate: *self.dice.pick(&RATES),
         })
     }

@@ -54,11 +54,21 @@ impl ScenarioGenerator {
         if !ready.is_empty() && self.dice.chance(2, 3) {
             let kind = BackupKind::Hot;
             let from = *self.dice.pick(&ready);
-            return self.perform(Command::Backup { kind, from, name });
+            return self.perform(Command::Backup {
+                kind,
+                from,
+                name,
+                snapshot: None,
+            });
         }
         let kind = BackupKind::Cold;
         let from = self.any_server();
-        self.perform(Command::Backup { kind, from, name })
+        self.perform(Command::Backup {
+            kind,
+            from,
+            name,
+            snapshot: None,
+        })
     }
 }
 

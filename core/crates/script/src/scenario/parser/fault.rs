@@ -6,6 +6,7 @@ use super::super::error::{Phrase, ScriptError};
 use super::args::{Args, Piece};
 use super::expected;
 use super::{Scope, fresh_name, value};
+use zablab_sim::protocol::WalkOptions;
 use zablab_sim::protocol::zab::packet::Packet;
 use zablab_sim::world::aim::{AimedEffect, AimedFault, Leg, OPERATIONS};
 use zablab_sim::world::command::{
@@ -106,7 +107,7 @@ pub fn command(verb: &str, args: &mut Args, scope: &Scope) -> Result<Option<Comm
                 None => disk(server, args)?,
             }
         }
-        "snapshot" => Command::Snapshot(server(args)?),
+        "snapshot" => Command::Snapshot(server(args)?, walk(args)?),
         "purge" => {
             let server = server(args)?;
             let retain = args.option("retain");
@@ -119,6 +120,22 @@ pub fn command(verb: &str, args: &mut Args, scope: &Scope) -> Result<Option<Comm
             None => return Ok(None),
         },
     }))
+}
+
+/// The options of `snapshot 1 pace=1s order=z-a`.
+fn walk(args: &mut Args) -> Result<WalkOptions, ScriptError> {
+    let pace = args.option("pace").map(|it| value::positive_duration(&it));
+    let (what, orders) = (
+        sentence!("a-z or z-a", "a-z 或 z-a"),
+        [("a-z", false), ("z-a", true)],
+    );
+    let order = args
+        .option("order")
+        .map(|it| value::choice(&it, what, &orders));
+    Ok(WalkOptions {
+        pace: pace.transpose()?,
+        is_reversed: order.transpose()?.unwrap_or(false),
+    })
 }
 
 /// Whether `next` follows the verb as a keyword. A stored script may have a client of that name, and then a link follows.

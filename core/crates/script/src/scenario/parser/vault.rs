@@ -9,10 +9,11 @@ use super::expected;
 use super::{Scope, fresh_name, value};
 use zablab_sim::world::Command;
 use zablab_sim::world::vault::{
-    BackupKind, CopyOrder, PolicyOrder, RATE, RestoreOrder, RestorePoint, ShipOrder, TakeOrder,
-    VaultFault, VaultOrder,
+    BackupKind, CopyOrder, FirstSnapshot, PolicyOrder, RATE, RestoreOrder, RestorePoint, ShipOrder,
+    TakeOrder, VaultFault, VaultOrder,
 };
 use zablab_store::base::{Duration, ServerId};
+use zablab_store::model::Zxid;
 
 const ORDERS: [(&str, CopyOrder); 2] = [
     ("snapshot-first", CopyOrder::SnapshotFirst),
@@ -149,8 +150,15 @@ fn taken(kind: BackupKind, args: &mut Args, scope: &mut Scope) -> Result<Command
         _ => None,
     };
     let name = new_name(args, scope)?;
+    let snapshot = args.option("snapshot");
+    let snapshot = snapshot.map(|it| first_snapshot(&it, kind)).transpose()?;
     if matches!(kind, BackupKind::Cold | BackupKind::Hot) {
-        return Ok(Command::Backup { kind, from, name });
+        return Ok(Command::Backup {
+            kind,
+            from,
+            name,
+            snapshot,
+        });
     }
     let order = args.option("order").filter(|_| parent.is_none());
     let order = order.map(|p| {
@@ -165,8 +173,28 @@ fn taken(kind: BackupKind, args: &mut Args, scope: &mut Scope) -> Result<Command
         name: name.into(),
         parent: parent.map(Arc::from),
         order: order.transpose()?.unwrap_or(CopyOrder::SnapshotFirst),
+        snapshot,
         rate: rate(args)?,
     })))
+}
+
+fn first_snapshot(piece: &Piece, kind: BackupKind) -> Result<FirstSnapshot, ScriptError> {
+    if matches!(kind, BackupKind::Incremental | BackupKind::Hot) {
+        return Err(piece.expected(sentence!(
+            "snapshot=… only with backup full or backup cold",
+            "snapshot=… 只用于 backup full 或 backup cold"
+        )));
+    }
+    let first = match piece.text.to_ascii_lowercase().as_str() {
+        "oldest" => Some(FirstSnapshot::Oldest),
+        "0" => Some(FirstSnapshot::At(Zxid::ZERO)),
+        text => value::parse_zxid(text).map(FirstSnapshot::At),
+    };
+    let what = sentence!(
+        "oldest, or the zxid of a snapshot, like 0, 1.7 or 0x100000007",
+        "oldest，或快照的 zxid，如 0、1.7 或 0x100000007"
+    );
+    first.ok_or_else(|| piece.expected_word(what, ["oldest"]))
 }
 
 fn new_name(args: &mut Args, scope: &mut Scope) -> Result<String, ScriptError> {

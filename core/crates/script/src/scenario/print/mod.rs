@@ -274,10 +274,22 @@ pub fn command(command: &Command) -> String {
         Command::Lose(p) => nth(format!("lose {}", packet(p)), p),
         Command::LoseAfterEarlier(p) => nth(format!("lose {} earlier=arrive", packet(p)), p),
         Command::Late { packet: p, by } => nth(format!("late {} {by}", packet(p)), p),
-        Command::Snapshot(s) => format!("snapshot {}", s.0),
+        Command::Snapshot(s, options) => {
+            let mut line = OptionLine(format!("snapshot {}", s.0));
+            line.add_some("pace", options.pace);
+            line.add_if(options.is_reversed, "order", "z-a");
+            line.0
+        }
         Command::Purge { server, retain } => format!("purge {} retain={retain}", server.0),
-        Command::Backup { kind, from, name } => {
-            format!("backup {} from={} as={name}", kind.word(), from.0)
+        Command::Backup {
+            kind,
+            from,
+            name,
+            snapshot,
+        } => {
+            let mut line = OptionLine(format!("backup {} from={} as={name}", kind.word(), from.0));
+            vault::first_snapshot(&mut line, *snapshot);
+            line.0
         }
         Command::Copy { name, to } => format!("copy {name} to={}", to.0),
         Command::AdminRestore { name, to } => format!("admin-restore {name} to={}", to.0),

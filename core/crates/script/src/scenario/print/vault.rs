@@ -3,8 +3,8 @@
 use super::{OptionLine, servers, size, word};
 use crate::scenario::parser::print_date;
 use zablab_sim::world::vault::{
-    CopyOrder, PolicyOrder, RATE, RestoreOrder, RestorePoint, ShipOrder, TakeOrder, VaultFault,
-    VaultOrder,
+    CopyOrder, FirstSnapshot, PolicyOrder, RATE, RestoreOrder, RestorePoint, ShipOrder, TakeOrder,
+    VaultFault, VaultOrder,
 };
 
 pub(super) fn order(order: &VaultOrder) -> String {
@@ -29,8 +29,17 @@ fn take(order: &TakeOrder) -> String {
     });
     let wrong = order.order == CopyOrder::LogsFirst && order.parent.is_none();
     line.add_if(wrong, "order", "log-first");
+    first_snapshot(&mut line, order.snapshot);
     rate(&mut line, order.rate);
     line.0
+}
+
+pub(super) fn first_snapshot(line: &mut OptionLine, first: Option<FirstSnapshot>) {
+    match first {
+        Some(FirstSnapshot::Oldest) => line.add("snapshot", "oldest"),
+        Some(FirstSnapshot::At(zxid)) => line.add("snapshot", zxid),
+        None => {}
+    }
 }
 
 fn ship(order: &ShipOrder) -> String {

@@ -296,10 +296,10 @@ impl Peer {
                 packet,
             } => self.on_client(cx, client, conn, packet),
             Input::ClientGone { client, conn } => self.on_client_gone(client, conn),
-            Input::TakeSnapshot if self.is_replacing_history() => {
+            Input::TakeSnapshot(_) if self.is_replacing_history() => {
                 cx.out.decide(Decision::TooBusyToSnap);
             }
-            Input::TakeSnapshot => self.begin_walk(cx),
+            Input::TakeSnapshot(options) => self.begin_walk(cx, options),
             Input::Purge { retain } => self.purge(cx, retain),
             Input::Expire(session) => self.expire(cx, session),
             Input::RollLog => self.pipeline.roll_soon(),

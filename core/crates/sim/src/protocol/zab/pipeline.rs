@@ -9,6 +9,7 @@
 use std::sync::Arc;
 
 use super::peer::{Cx, Peer, RoleState};
+use crate::protocol::WalkOptions;
 use crate::protocol::decision::Decision;
 use crate::protocol::machine::Effect;
 use crate::protocol::switch::{Profile, Switch};
@@ -225,7 +226,7 @@ impl Peer {
         self.pipeline.since_roll = 0;
         self.pipeline.roll_at = 0;
         self.pipeline.writer.roll();
-        self.begin_walk(cx);
+        self.begin_walk(cx, WalkOptions::default());
     }
 
     /// Resets the log queue to the database's last zxid and drops any queued records, after a load, a

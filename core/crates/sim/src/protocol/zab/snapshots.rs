@@ -16,7 +16,7 @@ use super::peer::{Cx, Peer, RoleState};
 use super::sync_plan::SyncMode;
 use crate::protocol::config::Config;
 use crate::protocol::decision::Decision;
-use crate::protocol::machine::{Effect, Timer};
+use crate::protocol::machine::{Effect, Timer, WalkOptions};
 use crate::protocol::switch::Profile;
 use crate::protocol::switch::Switch;
 use zablab_store::base::Duration;
@@ -36,6 +36,7 @@ const NODES_MIN: usize = 4;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SnapshotInProgress {
     writer: SnapshotWriter,
+    pace: Option<Duration>,
     /// The zxid in the snapshot's file name.
     pub zxid: Zxid,
     /// Set once all nodes are copied: the last zxid whose effects may be in the snapshot.
@@ -54,21 +55,24 @@ impl Peer {
     /// written.
     ///
     /// Rule: Snapshot.
-    pub(super) fn begin_walk(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn begin_walk(&mut self, cx: &mut Cx<'_>, options: WalkOptions) {
         let zxid = self.db.last_zxid;
         if self.walk.is_some() || self.jobs.is_sealing(zxid) {
             cx.out.decide(Decision::TooBusyToSnap);
             return;
         }
         cx.out.decide(Decision::SnapshotBegun { zxid, walk: true });
-        let (writer, ops) = SnapshotWriter::begin(&self.db, policy(&self.config));
+        let (mut writer, ops) = SnapshotWriter::begin(&self.db, policy(&self.config));
+        writer.set_reversed(options.is_reversed);
         write_all(cx, ops);
         self.walk = Some(SnapshotInProgress {
             writer,
+            pace: options.pace,
             zxid,
             walked_to: None,
         });
-        cx.out.arm(Timer::SnapshotWalk, PIECE_AFTER);
+        cx.out
+            .arm(Timer::SnapshotWalk, options.pace.unwrap_or(PIECE_AFTER));
     }
 
     /// Stops a running snapshot. Before an election, a server applies the uncommitted end of its log to the tree. A snapshot that
@@ -91,10 +95,11 @@ impl Peer {
             return;
         };
         if walk.walked_to.is_none() {
+            let (nodes, pause) = walk.pace.map_or((nodes, PIECE_AFTER), |pace| (1, pace));
             let (ops, done) = walk.writer.step(&self.db, nodes);
             write_all(cx, ops);
             if !done {
-                cx.out.arm(Timer::SnapshotWalk, PIECE_AFTER);
+                cx.out.arm(Timer::SnapshotWalk, pause);
                 return;
             }
             walk.walked_to = Some(self.db.last_zxid);

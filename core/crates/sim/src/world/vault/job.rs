@@ -23,10 +23,10 @@ use super::order::{ShipOrder, TakeOrder};
 use super::{Backup, BackupKind};
 use zablab_store::base::{Duration, Gather, Instant, ServerId, StepId};
 use zablab_store::storage::backup::{
-    BackupExtent, BrokenReason, CopyResult, FilePart, Heading, ManifestState, SourceFault, Stopped,
-    Store, Taking, Way,
+    BackupExtent, BrokenReason, CopyResult, Excerpt, FilePart, Heading, ManifestState, SourceFault,
+    Stopped, Store, Taking, Way,
 };
-use zablab_store::storage::{Content, Disk, FileName};
+use zablab_store::storage::{Content, FileName, ReadFiles};
 
 /// A backup is copied in pieces of at least `PIECE` bytes. A large backup uses larger pieces, so that there are at most
 /// about `PIECES` of them.
@@ -159,7 +159,8 @@ impl World {
     /// Starts a backup that an operator ordered.
     pub(super) fn take(&mut self, order: &TakeOrder, cause: Cause) -> Result<Step, Refusal> {
         self.can_take(order)?;
-        let begun = self.begin_taking(order, None);
+        let excerpt = self.excerpt(order.from, order.snapshot)?;
+        let begun = self.begin_taking(order, excerpt, None);
         Ok(self.vault_step(cause, vec![begun]))
     }
 
@@ -192,6 +193,7 @@ impl World {
     pub(super) fn begin_taking(
         &mut self,
         order: &TakeOrder,
+        excerpt: Option<Excerpt>,
         rule: Option<(Arc<str>, Way)>,
     ) -> Outcome {
         let (rule, way) = rule.unzip();
@@ -218,6 +220,7 @@ impl World {
             taken_at: self.now,
             files: BTreeMap::new(),
             parts: None,
+            excerpt,
             manifest,
             work: CopyState::Idle,
             judged: None,
@@ -333,15 +336,14 @@ impl World {
             files: &mut backup.files,
             room,
         };
+        let disk = &self.host(server).disk;
         let went = match self.host(server).has_power() {
             false => Err(StopReason::SourceDown),
             true if self.vault.cut => Err(StopReason::Fault(SourceFault::Cut)),
-            true => Ok(next_bytes(
-                &mut job,
-                &self.host(server).disk,
-                &mut store,
-                size,
-            )),
+            true => Ok(match &backup.excerpt {
+                Some(it) => next_bytes(&mut job, &it.files(disk), &mut store, size),
+                None => next_bytes(&mut job, disk, &mut store, size),
+            }),
         };
         backup.manifest = job.taking.manifest(now_ms);
         backup.zxid = backup.manifest.zxid();
@@ -502,7 +504,7 @@ fn carrying(bytes: u64, rate: u64) -> Duration {
 /// Copies the next piece, skipping empty ones.
 fn next_bytes(
     job: &mut BackupJob,
-    disk: &Disk,
+    disk: &impl ReadFiles,
     store: &mut VaultStore<'_>,
     size: u64,
 ) -> Result<CopyResult, Stopped> {

@@ -47,8 +47,8 @@ use crate::protocol::{Config, Input, Profile};
 use zablab_store::base::{Gather, Instant, ServerId};
 use zablab_store::model::{Epoch, Zxid};
 use zablab_store::storage::backup::{
-    Assembling, BackupExtent, Heading, Link, Links, Manifest, ManifestState, NotRestorable,
-    NotThere, Stopped, Taking, TrialResult, Verifying, Way, chain_of,
+    Assembling, BackupExtent, Excerpt, Heading, Link, Links, Manifest, ManifestState,
+    NotRestorable, NotThere, Stopped, Taking, TrialResult, Verifying, Way, chain_of,
 };
 use zablab_store::storage::{Content, FileName, LastLog, ReadFiles, purge, scan, snapshot};
 use zablab_store::tree::Database;
@@ -59,7 +59,10 @@ pub use job::{BackupJob, CopyState, Shipping, Transfer};
 pub use order::{PolicyOrder, RATE, RestoreOrder, ShipOrder, TakeOrder, VaultFault, VaultOrder};
 pub use restore::JointRestore;
 pub use rule::Rule;
-pub use zablab_store::storage::backup::{CopyOrder, RestorePoint};
+pub use zablab_store::storage::backup::{CopyOrder, FirstSnapshot, RestorePoint};
+
+/// How many usable snapshots a refusal lists.
+const SUGGESTED: usize = 5;
 
 /// What a backup holds, and how it was taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -91,6 +94,8 @@ pub struct Backup {
     /// preallocated zeros. Only cold and hot backups need it: for the other kinds it is `None`, because `files` holds only
     /// those ranges.
     parts: Option<BTreeMap<FileName, Content>>,
+    /// What a full backup may copy of the disk, if it was told where to begin.
+    excerpt: Option<Excerpt>,
     /// Whether the backup is being copied or has stopped.
     pub work: CopyState,
     /// The result and time of the last verification.
@@ -161,14 +166,17 @@ impl Backup {
         self.manifest.parent.is_none()
     }
 
-    /// A cold backup: every file of a disk as it reads now.
-    fn of_files(world: &World, source: ServerId, name: &str) -> Self {
+    /// A cold backup: every file of a disk, or of an excerpt from it, as it reads now.
+    fn of_files(world: &World, source: ServerId, name: &str, excerpt: Option<Excerpt>) -> Self {
         let disk = &world.host(source).disk;
         let content = |name: FileName| {
             let content = disk.content(&name)?.clone();
             Some((name, content))
         };
-        let files: BTreeMap<_, _> = disk.names().into_iter().filter_map(content).gather();
+        let files = match excerpt {
+            Some(excerpt) => excerpt.files(disk),
+            None => disk.names().into_iter().filter_map(content).gather(),
+        };
         let zxid = last_in(&files, &world.config);
         Self::at_once(world, BackupKind::Cold, source, name, zxid, files)
     }
@@ -218,6 +226,7 @@ impl Backup {
             files,
             manifest: taking.manifest(now_ms),
             parts: Some(parts),
+            excerpt: None,
             work: CopyState::Idle,
             judged: None,
             rate: RATE,
@@ -339,9 +348,14 @@ impl World {
         let cause = Cause::Command(Arc::clone(command));
         let mut outcomes = Vec::new();
         match &**command {
-            Command::Backup { kind, from, name } => match kind {
+            Command::Backup {
+                kind,
+                from,
+                name,
+                snapshot,
+            } => match kind {
                 BackupKind::Hot => return self.back_up_stream(*from, name, cause),
-                _ => self.back_up_files(*from, name, &mut outcomes)?,
+                _ => self.back_up_files(*from, name, *snapshot, &mut outcomes)?,
             },
             Command::Copy { name, to } => self.copy_backup(name, *to, &mut outcomes)?,
             Command::AdminRestore { name, to } => return self.admin_restore(name, *to, cause),
@@ -393,13 +407,33 @@ impl World {
         &mut self,
         from: ServerId,
         name: &str,
+        snapshot: Option<FirstSnapshot>,
         outcomes: &mut Vec<Outcome>,
     ) -> Result<(), Refusal> {
         self.server_exists(from)?;
         self.name_is_free(name)?;
-        let backup = Backup::of_files(self, from, name);
+        let backup = Backup::of_files(self, from, name, self.excerpt(from, snapshot)?);
         outcomes.push(self.keep(&name.into(), backup, true));
         Ok(())
+    }
+
+    /// The part of a server's disk that a backup copies, or `None` if it names no snapshot.
+    fn excerpt(
+        &self,
+        server: ServerId,
+        first: Option<FirstSnapshot>,
+    ) -> Result<Option<Excerpt>, Refusal> {
+        let Some(first) = first else {
+            return Ok(None);
+        };
+        let disk = &self.host(server).disk;
+        Excerpt::of(disk, first).map(Some).ok_or_else(|| {
+            let all = purge::whole_snapshots(disk, false)
+                .into_iter()
+                .map(|it| it.0);
+            let others = all.filter(|it| Excerpt::of(disk, FirstSnapshot::At(*it)).is_some());
+            Refusal::NoSnapshot(server, others.take(SUGGESTED).collect())
+        })
     }
 
     /// Takes a hot backup: a server that is serving clients streams a snapshot of its tree, and also saves it on its own disk.

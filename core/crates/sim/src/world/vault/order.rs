@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::Epoch;
-use zablab_store::storage::backup::{CopyOrder, RestorePoint};
+use zablab_store::storage::backup::{CopyOrder, FirstSnapshot, RestorePoint};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VaultOrder {
@@ -36,6 +36,8 @@ pub struct TakeOrder {
     pub parent: Option<Arc<str>>,
     /// Whether a full backup copies the snapshot or the logs first.
     pub order: CopyOrder,
+    /// With `None`, a full backup begins with the newest snapshot.
+    pub snapshot: Option<FirstSnapshot>,
     /// The copy rate in bytes per second.
     pub rate: u64,
 }

@@ -93,11 +93,16 @@ impl World {
         self.plan_restore(order).map(|restoring| restoring.declared)
     }
 
-    fn plan_restore(&self, order: &RestoreOrder) -> Result<JointRestore, Refusal> {
-        if self.restoring.is_some() {
-            return Err(Refusal::Restores);
+    /// Why these servers cannot be restored now, whatever the backup.
+    pub fn refuses_restore(&self, to: &[ServerId]) -> Option<Refusal> {
+        match self.restoring {
+            Some(_) => Some(Refusal::Restores),
+            None => self.names_everybody(to).err(),
         }
-        self.names_everybody(&order.to)?;
+    }
+
+    fn plan_restore(&self, order: &RestoreOrder) -> Result<JointRestore, Refusal> {
+        self.refuses_restore(&order.to).map_or(Ok(()), Err)?;
         let name = &order.name;
         let refused = |why| Refusal::NotRestorable {
             name: name.clone(),

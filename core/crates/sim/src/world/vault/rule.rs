@@ -110,6 +110,7 @@ impl World {
             name: Arc::clone(&name),
             parent: rule.last.clone().filter(|_| !full),
             order: CopyOrder::SnapshotFirst,
+            snapshot: None,
             rate: order.rate,
         };
         if full {
@@ -129,7 +130,7 @@ impl World {
         let mut outcomes = Vec::new();
         if !busy {
             let way = Way::Copy(CopyOrder::SnapshotFirst);
-            outcomes.push(self.begin_taking(&take, Some((Arc::clone(&owner), way))));
+            outcomes.push(self.begin_taking(&take, None, Some((Arc::clone(&owner), way))));
         }
         self.retire(&mut outcomes);
         Some(self.vault_step(Cause::Operator, outcomes))
@@ -148,6 +149,7 @@ impl World {
             name: numbered(name, ship.count + 1),
             parent: Some(Arc::clone(&ship.last)),
             order: CopyOrder::SnapshotFirst,
+            snapshot: None,
             rate: ship.order.rate,
         };
         let task = VaultTask::Ship(Arc::clone(name), run);
@@ -158,7 +160,7 @@ impl World {
                 ship.count += 1;
             }
             let rule = (Arc::clone(name), Way::Shipped);
-            outcomes.push(self.begin_taking(&take, Some(rule)));
+            outcomes.push(self.begin_taking(&take, None, Some(rule)));
         }
         Some(self.vault_step(Cause::Operator, outcomes))
     }

@@ -33,6 +33,7 @@
 //!   manifest  the metadata of a backup          source  where bytes come from and go to
 //!   frames    log records from a stream         seal    a snapshot's checksums from a stream
 //!   taking    full, incremental, resumed        copying one file of it      look   finding a source's files
+//!   excerpt   the files for a backup from an older snapshot
 //!   chain     from a backup to its base; its files put together
 //!   verify    can it be restored, and to where: what a trial recovery says (trial)
 //!   restore   a stopped server's files, at any point
@@ -41,6 +42,7 @@
 
 mod chain;
 mod copying;
+mod excerpt;
 mod frames;
 mod look;
 mod manifest;
@@ -56,6 +58,7 @@ mod writing;
 
 pub use chain::{Assembling, Link, Links, chain_of};
 pub use copying::Sum;
+pub use excerpt::{Excerpt, FirstSnapshot};
 pub use manifest::{
     BackupExtent, BackupId, BackupTail, Base, BrokenReason, CopyOrder, FilePart, FoundInstead,
     Heading, LastRecord, LogRange, Manifest, ManifestState, Records, Way,

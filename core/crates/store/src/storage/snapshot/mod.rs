@@ -149,6 +149,12 @@ impl SnapshotWriter {
         (writer, vec![create, head])
     }
 
+    /// Chooses whether siblings are written from the last name to the first. Call this before the
+    /// first step. Any order is valid, because ZooKeeper keeps children in a hash set.
+    pub const fn set_reversed(&mut self, is_reversed: bool) {
+        self.walk.is_reversed = is_reversed;
+    }
+
     /// Returns the operations that write up to `nodes` more nodes of the current tree. The flag is true once the snapshot is
     /// complete, and the caller must then run the steps of [`Self::finish`].
     pub fn step(&mut self, db: &Database, nodes: usize) -> (Vec<FileOp>, bool) {

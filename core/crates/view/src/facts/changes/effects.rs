@@ -131,7 +131,7 @@ impl Aftermath<'_> {
     fn report_of(&self, server: ServerId) -> Option<Effect> {
         use Decision::{DiskRefused, Purged, Restored, SnapshotDone, TooBusyToSnap};
         let report = self.decisions_of(server).find(|decision| match decision {
-            SnapshotDone { .. } | TooBusyToSnap => matches!(self.command, Command::Snapshot(_)),
+            SnapshotDone { .. } | TooBusyToSnap => matches!(self.command, Command::Snapshot(..)),
             Purged { .. } => matches!(self.command, Command::Purge { .. }),
             other => matches!(other, Restored { .. } | DiskRefused),
         });

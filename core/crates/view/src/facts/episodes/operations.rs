@@ -177,7 +177,7 @@ fn event_of(command: &Command) -> Option<OtherEvent> {
             ..
         } => OtherEvent::Partition,
         Command::Slow { .. } if command.class().is_fault() => OtherEvent::SlowLink,
-        Command::Snapshot(_) => OtherEvent::Snapshot,
+        Command::Snapshot(..) => OtherEvent::Snapshot,
         _ => match command.class() {
             CommandClass::Fault | CommandClass::Damage(_) => OtherEvent::Fault,
             CommandClass::Repair => OtherEvent::Repair,

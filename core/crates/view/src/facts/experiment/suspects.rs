@@ -40,7 +40,7 @@ pub(super) fn is_suspect(command: &Command) -> bool {
         // An imported disk is the data that the run is about.
         Command::Load { .. } => false,
         Command::Invoke { request, .. } => request.is_reconfig(),
-        Command::Snapshot(_)
+        Command::Snapshot(..)
         | Command::Purge { .. }
         | Command::EditMembers { .. }
         | Command::Vault(VaultOrder::Restore(_) | VaultOrder::Stop(_)) => true,

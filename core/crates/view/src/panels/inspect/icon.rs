@@ -39,7 +39,8 @@ impl Offer {
             Operation::Write(_) => MenuIcon::Write,
             Operation::Ask(_, request) => of_request(request),
             Operation::Connect(_) => MenuIcon::Add,
-            Operation::LoseAllDisks | Operation::RestoreTo(..) => MenuIcon::Delete,
+            Operation::LoseAllDisks => MenuIcon::Delete,
+            Operation::RestoreTo(..) => MenuIcon::Restore,
             Operation::WhatIf(PastChange::Late(..)) => MenuIcon::Slow,
             Operation::WhatIf(_) => MenuIcon::Kill,
         }
@@ -64,7 +65,7 @@ fn of_command(command: &Command) -> MenuIcon {
         Command::Slow { .. } => MenuIcon::Slow,
         Command::Disk { fault, .. } if !matches!(fault, DiskFault::Delete { .. }) => MenuIcon::Disk,
         Command::Disk { .. } | Command::Wipe(_) | Command::Purge { .. } => MenuIcon::Delete,
-        Command::Snapshot(_) => MenuIcon::Disk,
+        Command::Snapshot(..) => MenuIcon::Disk,
         Command::AddMachine { .. } => MenuIcon::Add,
         Command::Vault(VaultOrder::Take(order)) if order.parent.is_some() => MenuIcon::Add,
         Command::Vault(VaultOrder::Take(_)) | Command::Backup { .. } => MenuIcon::Backup,

@@ -106,14 +106,8 @@ impl MenuPage {
             Target::Message(_) => stock.message(),
             Target::Backup(_) => {
                 about = text!("{about}. Only ZabLab can verify it or restore all servers in one step.", "{about}。只有 ZabLab 能校验备份，或一步恢复所有服务器。"; about);
-                let ids = [
-                    "restore-jointly",
-                    "restore-before",
-                    "verify",
-                    "stop",
-                    "resume",
-                ];
-                stock.listed(&ids)
+                let others = ["verify", "stop", "resume"];
+                stock.listed(&[&["restore-jointly"][..], &vault::BEFORE, &others].concat())
             }
             Target::Vault => {
                 title = text!("Vault", "备份库");
@@ -306,7 +300,11 @@ impl Stock<'_> {
                 let label = text!("Verify {name}", "校验“{name}”"; name = backup_name(names, name));
                 rows.extend(own.labelled("verify", label));
             }
-            for id in ["restore-before", "restore-jointly"] {
+            // Once the page is long, earlier deletes are left to the backup's own menu.
+            let count = RESTORES
+                .saturating_sub(restores.len())
+                .clamp(1, vault::BEFORE.len());
+            for id in vault::BEFORE[..count].iter().chain(&["restore-jointly"]) {
                 let (offer, id) = (own.take(id), format!("{id}-{name}"));
                 restores.extend(offer.map(|it| MenuItem::Offer(Offer { id, ..it })));
             }

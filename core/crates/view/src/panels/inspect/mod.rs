@@ -10,6 +10,7 @@
 
 mod client;
 pub mod concern;
+mod deletions;
 pub(crate) mod entry;
 mod file;
 mod icon;
@@ -36,7 +37,7 @@ pub use icon::MenuIcon;
 pub use menu::{MenuItem, MenuPage, RefusalCheck};
 pub use operation::{Offer, Offers, Operation, PastChange, RestoreSource};
 pub use source::Citation;
-pub use vault::{undone, vault_is_ours};
+pub use vault::{free_backup_name, undone, vault_is_ours};
 pub use znode::next_write;
 
 use self::rule::Explanation;

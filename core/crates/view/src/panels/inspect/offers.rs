@@ -16,6 +16,7 @@ use crate::panels::full_view::frame::Zx;
 use crate::panels::inspect::target::Target;
 use crate::words::caption;
 use crate::words::names::{exactly, wire_name};
+use zablab_sim::protocol::WalkOptions;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::aim::{AimedEffect, AimedFault, Leg};
 use zablab_sim::world::command::{Argument, FAULTS, Fault, MenuEntry, MenuSection, Syntax};
@@ -116,7 +117,7 @@ fn server(id: ServerId, look: &InspectContext<'_>, names: BackupNames) -> Vec<Of
         c(
             "snapshot",
             text!("Take a snapshot", "生成快照"),
-            Command::Snapshot(id),
+            Command::Snapshot(id, WalkOptions::default()),
         ),
         c(
             "purge",

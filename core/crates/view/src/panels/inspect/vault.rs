@@ -3,10 +3,9 @@
 use std::sync::Arc;
 
 use super::operation::{BackupNames, Offer, Offers, backup_name};
-use super::{Citation, InspectContext, Inspection, words};
+use super::{Citation, InspectContext, Inspection, deletions, words};
 use crate::facts::members::machines;
 use crate::panels::inspect::target::Target;
-use crate::words::caption;
 use crate::words::names::exactly;
 use zablab_sim::world::vault::{
     BackupKind, CopyOrder, CopyState, Declared, PolicyOrder, RATE, RestoreOrder, RestorePoint,
@@ -27,6 +26,8 @@ const INCREMENT: Duration = Duration::from_s(2);
 const KEEP: u32 = 2;
 /// The maximum number of discarded writes that the description of a restore lists by name.
 const NAMED: usize = 2;
+/// The ids of the offers to restore to just before a delete, beginning with the newest delete.
+pub(super) const BEFORE: [&str; 3] = ["restore-before", "restore-before2", "restore-before3"];
 
 pub(super) fn vault(look: &InspectContext<'_>) -> Inspection {
     let about = text!(
@@ -71,11 +72,12 @@ pub(super) fn full_backup(host: &Host, look: &InspectContext<'_>) -> Offer {
 
 fn ways_to_take(host: &Host, look: &InspectContext<'_>, names: BackupNames) -> Offers {
     let from = host.id;
-    let name = free_name(look, "b");
+    let name = free_backup_name(look.world, "b");
     let kept = |kind| Command::Backup {
         kind,
         from,
         name: name.clone(),
+        snapshot: None,
     };
     let take = |parent: Option<Arc<str>>, order| {
         Command::Vault(VaultOrder::Take(TakeOrder {
@@ -83,6 +85,7 @@ fn ways_to_take(host: &Host, look: &InspectContext<'_>, names: BackupNames) -> O
             name: name.as_str().into(),
             parent,
             order,
+            snapshot: None,
             rate: RATE,
         }))
     };
@@ -131,7 +134,7 @@ fn ways_to_take(host: &Host, look: &InspectContext<'_>, names: BackupNames) -> O
     let label = text!("By policy: full every {FULL}, incremental every {INCREMENT}, keep {KEEP}", "按策略：每 {FULL} 全量，每 {INCREMENT} 增量，保留 {KEEP} 份"; FULL, INCREMENT, KEEP);
     let rule = Command::Vault(VaultOrder::Policy(Some(PolicyOrder {
         from,
-        name: free_name(look, "p").as_str().into(),
+        name: free_backup_name(look.world, "p").as_str().into(),
         full: FULL,
         incremental: Some(INCREMENT),
         keep: Some(KEEP),
@@ -157,7 +160,7 @@ fn following(
     let base = parent.clone().unwrap_or_default();
     let ship = Command::Vault(VaultOrder::Ship(ShipOrder {
         from,
-        name: free_name(look, "ship").as_str().into(),
+        name: free_backup_name(look.world, "ship").as_str().into(),
         parent: base.clone(),
         every: SHIP,
         rate: RATE,
@@ -193,8 +196,8 @@ fn newest_of(look: &InspectContext<'_>, server: ServerId) -> Option<Arc<str>> {
 }
 
 /// The first unused name that consists of `stem` and a number, such as `b1` or `b2`.
-fn free_name(look: &InspectContext<'_>, stem: &str) -> String {
-    let vault = look.world.vault();
+pub fn free_backup_name(world: &World, stem: &str) -> String {
+    let vault = world.vault();
     let names = (1_u32..).map(|n| format!("{stem}{n}"));
     let taken = |name: &str| vault.get(name).is_some() || vault.ships.contains_key(name);
     let mut free = names.filter(|name| !taken(name));
@@ -353,7 +356,7 @@ pub fn undone(declared: &Declared, world: &World) -> Text {
             "已返回成功的写入都还在。"
         ),
         1..=NAMED => {
-            let writes = Text::list(lost.map(|(_, it)| caption::request(it)));
+            let writes = Text::list(lost.map(|(_, it)| deletions::name(it)));
             text!("Given up: {writes}.", "放弃的写入：{writes}。"; writes)
         }
         all => {
@@ -362,26 +365,29 @@ pub fn undone(declared: &Declared, world: &World) -> Text {
     }
 }
 
-/// Offers to restore all servers to the end of a backup. If the backup holds a confirmed deletion that its parent backup
-/// does not, also offers to restore them to just before the newest such deletion.
+/// Offers to restore all servers to the end of a backup, and to just before each of the last few
+/// deletes that it holds and its parent does not.
 fn restores(
     name: &str,
     servers: &[ServerId],
     look: &InspectContext<'_>,
     names: BackupNames,
 ) -> Vec<Offer> {
-    let world = look.world;
-    let offer = |id, label, until| {
-        let order = RestoreOrder {
-            until,
-            ..RestoreOrder::whole(name, servers.to_vec())
-        };
-        let effect = world.forecast(&order).map(|it| undone(&it, world));
+    let (world, shown) = (look.world, backup_name(names, name));
+    let offer = |id: &str, label, until: Option<Zxid>| {
+        let mut order = RestoreOrder::whole(name, servers.to_vec());
+        order.until = until.map(RestorePoint::Zxid);
+        let mut effect = Text::default();
+        if let Ok(declared) = world.forecast(&order) {
+            // The record before the first of an epoch has a zxid that only the backup knows.
+            order.until = until.and(Some(RestorePoint::Zxid(declared.zxid)));
+            effect = undone(&declared, world);
+        }
         Offer::command(id, label, Command::Vault(VaultOrder::Restore(order)))
-            .with_effect(effect.unwrap_or_default())
+            .with_effect(effect)
             .destructive()
     };
-    let label = text!("Restore all servers to {name}", "把所有服务器恢复到“{name}”"; name = backup_name(names, name));
+    let label = text!("Restore all servers to {shown}", "把所有服务器恢复到“{shown}”"; shown);
     let mut all = vec![offer("restore-jointly", label, None)];
     let Some(backup) = world.vault().get(name) else {
         return all;
@@ -389,17 +395,14 @@ fn restores(
     let parent = backup.manifest.parent.as_ref();
     let before = parent.and_then(|it| world.vault().get(it));
     let is_own = |zxid: Zxid| zxid <= backup.zxid && before.is_none_or(|it| it.zxid < zxid);
-    let deletions =
-        confirmed(world).filter(|(zxid, it)| is_own(*zxid) && matches!(it, Request::Delete { .. }));
-    if let Some((zxid, request)) = deletions.max_by_key(|(zxid, _)| *zxid) {
+    let own = deletions::newest_first(world)
+        .into_iter()
+        .filter(|it| is_own(it.0));
+    for (id, (zxid, request)) in BEFORE.into_iter().zip(own) {
         let label = text!(
-            "Restore {name} to just before {it}", "用“{name}”恢复到 {it} 之前"; name = backup_name(names, name), it = caption::request(request)
+            "Restore {shown} to just before {it}", "用“{shown}”恢复到 {it} 之前"; shown, it = deletions::name(request)
         );
-        all.push(offer(
-            "restore-before",
-            label,
-            Some(RestorePoint::Zxid(Zxid(zxid.0 - 1))),
-        ));
+        all.push(offer(id, label, Some(Zxid(zxid.0 - 1))));
     }
     all
 }

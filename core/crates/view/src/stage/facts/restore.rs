@@ -318,7 +318,7 @@ pub(crate) fn loaded_tree_saved(timeline: &Timeline, from: u64) -> Option<u64> {
         let mut saved = Vec::new();
         for it in commands.filter(|it| it.at_step > *load.steps.end()) {
             match &*it.command {
-                Command::Snapshot(id) if !saved.contains(id) => saved.push(*id),
+                Command::Snapshot(id, _) if !saved.contains(id) => saved.push(*id),
                 Command::Restart(_) => break,
                 _ => {}
             }

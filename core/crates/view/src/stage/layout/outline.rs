@@ -146,7 +146,7 @@ impl Outline {
         let is_of_snapshots = |it: &Command| {
             matches!(
                 it,
-                Command::Snapshot(_) | Command::Purge { .. } | Command::AdminRestore { .. }
+                Command::Snapshot(..) | Command::Purge { .. } | Command::AdminRestore { .. }
             )
         };
         let activities = || scenes.iter().flat_map(|it| &it.activities);

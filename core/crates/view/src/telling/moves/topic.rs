@@ -393,7 +393,7 @@ const fn events_of_command(command: &Command) -> &'static [MoveEvent] {
         | Command::Resume(_)
         | Command::PauseClient { .. }
         | Command::ResumeClient { .. } => &[Event::Pause],
-        Command::Snapshot(_) => &[Event::Snapshot],
+        Command::Snapshot(..) => &[Event::Snapshot],
         Command::Backup { .. } => &[Event::Copy, Event::Backup],
         Command::Vault(_) => &[Event::Backup],
         Command::Copy { .. } | Command::AdminRestore { .. } => &[Event::Restore],

@@ -72,7 +72,7 @@ impl Teller<'_> {
             draft.tell([starting]).tell(why.unwrap_or_default());
         } else if strike.is_some() && takes_writes {
             draft.tell([EnsembleChange::WritesGoOn(None)]).tell(strike);
-        } else if matches!(command, Command::Snapshot(_) | Command::Purge { .. }) {
+        } else if matches!(command, Command::Snapshot(..) | Command::Purge { .. }) {
             draft.tell(direct.or(deed));
         } else if !takes_writes {
             draft.tell(deed).tell(direct).tell([Line::Service]);

@@ -89,7 +89,7 @@ pub(super) fn of(caption: &Caption) -> Option<Phrase> {
 /// A rarer command has no clause, and is quoted from the script.
 fn of_command(command: &Command) -> Option<Phrase> {
     Some(match command {
-        Command::Snapshot(s) => phrase!("{s} begins a snapshot", "{s} 开始写快照"; s),
+        Command::Snapshot(s, _) => phrase!("{s} begins a snapshot", "{s} 开始写快照"; s),
         Command::Purge { server, .. } => {
             phrase!("{server} deletes its old files", "{server} 清理旧文件"; server)
         }

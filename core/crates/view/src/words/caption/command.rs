@@ -159,10 +159,18 @@ pub(super) fn sentence(command: &Command) -> Phrase {
             "{server} gets the files of the data directory {name}.", "{server} 的磁盘装入数据目录 {name} 的文件。";
             server, name = format!("{:?}", image.name)
         ),
-        Command::Backup { kind, from, name } => match kind {
-            BackupKind::Cold => phrase!(
-                "An operator copies the files of {from} as {name}.", "运维人员复制 {from} 的文件，存为{name}。";
-                from, name = Phrase::backup(name)
+        Command::Backup {
+            kind,
+            from,
+            name,
+            snapshot,
+        } => match kind {
+            BackupKind::Cold => vault::beginning_with(
+                *snapshot,
+                phrase!(
+                    "An operator copies the files of {from} as {name}.", "运维人员复制 {from} 的文件，存为{name}。";
+                    from, name = Phrase::backup(name)
+                ),
             ),
             BackupKind::Hot => phrase!(
                 "An operator lets {from} write a snapshot to {name}.", "运维人员让 {from} 输出快照，存为{name}。";
@@ -181,7 +189,12 @@ pub(super) fn sentence(command: &Command) -> Phrase {
             name = Phrase::backup(name), to
         ),
         Command::Vault(order) => vault::order(order),
-        Command::Snapshot(s) => {
+        Command::Snapshot(s, options) if let Some(pace) = options.pace => phrase!(
+            "An operator asks {s} for a snapshot, slowed down to one znode every {pace}.",
+            "运维人员要求 {s} 生成快照，速度放慢到每 {pace}一个 znode。";
+            s, pace = exactly(pace)
+        ),
+        Command::Snapshot(s, _) => {
             phrase!("An operator asks {s} for a snapshot.", "运维人员要求 {s} 生成快照。"; s)
         }
         Command::Purge { server, retain } => phrase!(

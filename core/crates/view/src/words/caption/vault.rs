@@ -3,8 +3,8 @@
 use super::z;
 use crate::words::names::exactly;
 use zablab_sim::world::vault::{
-    BackupKind, CopyOrder, Declared, Held, PolicyOrder, RestoreOrder, RestorePoint, StopReason,
-    TakeOrder, VaultEvent, VaultFault, VaultOrder,
+    BackupKind, CopyOrder, Declared, FirstSnapshot, Held, PolicyOrder, RestoreOrder, RestorePoint,
+    StopReason, TakeOrder, VaultEvent, VaultFault, VaultOrder,
 };
 use zablab_store::base::{DateTime, ServerId, Text};
 use zablab_store::model::Zxid;
@@ -13,7 +13,7 @@ use zablab_store::phrase::{Phrase, ToPhrase};
 /// The sentence for an operator's command to the vault.
 pub(in crate::words::caption) fn order(order: &VaultOrder) -> Phrase {
     match order {
-        VaultOrder::Take(order) => backup_order(order),
+        VaultOrder::Take(order) => beginning_with(order.snapshot, backup_order(order)),
         VaultOrder::Ship(order) => {
             let (name, from, every) = (&order.name, order.from, exactly(order.every));
             phrase!(
@@ -44,6 +44,23 @@ pub(in crate::words::caption) fn order(order: &VaultOrder) -> Phrase {
         ),
         VaultOrder::Restore(order) => restore(order),
         VaultOrder::Fault(fault) => self::fault(fault),
+    }
+}
+
+/// Adds to the sentence about a new backup which snapshot was chosen for it, if any.
+pub(in crate::words::caption) fn beginning_with(
+    first: Option<FirstSnapshot>,
+    said: Phrase,
+) -> Phrase {
+    match first {
+        Some(FirstSnapshot::Oldest) => phrase!(
+            "{said} It begins with the oldest usable snapshot.", "{said}备份从最早的可用快照开始。"; said
+        ),
+        Some(FirstSnapshot::At(zxid)) => phrase!(
+            "{said} It begins with the snapshot at {zxid}.", "{said}备份从 {zxid} 的快照开始。";
+            said, zxid = zxid.on_page()
+        ),
+        None => said,
     }
 }
 

@@ -180,7 +180,7 @@ fn verb(command: &Command, it: &Phrase) -> Phrase {
             VaultFault::Delete(_) => phrase!("deleted {it}", "删除了{it}"; it),
         },
         Command::Vault(_) => phrase!("restored {it}", "用{it}恢复了数据"; it),
-        Command::Snapshot(_) => phrase!("had {it} take a snapshot", "让{it}生成了快照"; it),
+        Command::Snapshot(..) => phrase!("had {it} take a snapshot", "让{it}生成了快照"; it),
         Command::Purge { .. } => phrase!("purged old files on {it}", "清理了{it}上的旧文件"; it),
         Command::Clock { .. } => phrase!("moved the clock of {it}", "调整了{it}的时钟"; it),
         Command::Invoke { .. } => phrase!("asked for a reconfig", "发起了成员变更"),

@@ -90,6 +90,7 @@ impl LineContext<'_> {
                     kind: BackupKind::Hot,
                     from,
                     name,
+                    ..
                 } = &**command =>
             {
                 Some(phrase!(
