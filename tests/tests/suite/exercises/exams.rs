@@ -217,31 +217,13 @@ impl Student<'_> {
     }
 
     /// The numbers in a tab's `up to e1·4` or `B1 + e1·5–7`, or none if the backup is not there.
-    /// For the open chain, the same numbers are read from a band's records and the band below it.
     fn card(&self, backup: u32) -> Vec<u32> {
         let name = format!("B{backup}");
         let Some(own) = self.marks("backup", &name).pop() else {
             return Vec::new();
         };
-        if let [tab] = texts(own)[..] {
-            return numbers(tab).split_off(1);
-        }
-        let boxes = self.marks("backup-entry", &name).into_iter();
-        let counters: Vec<u32> = boxes
-            .flat_map(|it| numbers(texts(it)[0]).split_off(1))
-            .collect();
-        let bands = self
-            .marks("backup", "")
-            .into_iter()
-            .filter(|it| texts(it).is_empty());
-        let below = bands.take_while(|it| it.key != own.key).last();
-        match (below, &counters[..]) {
-            (None, [.., last]) => vec![1, *last],
-            (Some(below), [first, .., last]) => {
-                vec![numbers(attribute(below, "data-id"))[0], 1, *first, *last]
-            }
-            _ => Vec::new(),
-        }
+        let lines = Vec::from_iter(texts(own).into_iter().take(2));
+        numbers(&lines.join(" ")).split_off(1)
     }
 
     fn chain(&self, backup: u32) -> Option<String> {

@@ -49,7 +49,7 @@ const CHAIN: &str = "backup full from=1 as=sun\nuntil backup sun whole\na set /l
 const DAYS: &str = "name sun: Sunday\nname mon: Monday\nname tue: Tuesday";
 
 #[test]
-fn backups_show_the_values_that_a_chapter_speaks_of_and_go_by_their_names() {
+fn backups_show_their_ranges_and_go_by_their_names() {
     let lost = "vault delete mon\nbackup verify tue";
     let lab = || {
         lesson(
@@ -61,26 +61,14 @@ fn backups_show_the_values_that_a_chapter_speaks_of_and_go_by_their_names() {
         )
     };
     let seen = chapters(lab(), LOW_LAPTOP);
-    assert!(seen[0].says("vault/sun", "/limit: 100"));
-    assert!(
-        seen[0].says("vault/mon/record/e1·5", "/limit: 200")
-            && seen[0].says("vault/mon", "Monday  80 B")
-    );
-    assert!(
-        seen[0].says("vault/tue/record/e1·6", "/mode: paused")
-            && seen[0].says("vault/tue", "incremental")
-    );
-    assert!(seen[1].says("vault/mon/hole", "e1·5 missing"));
-    assert!(seen[1].says("rebuild", "no tree: ‘Monday’ is missing"));
-    assert!(
-        seen[1]
-            .states("backup-entry")
-            .contains(&"tue/e1·6 unused".to_owned())
-    );
+    assert!(seen[0].says("vault/sun", "Sunday") && seen[0].says("vault/sun", "up to e1·4"));
+    assert!(seen[0].says("vault/mon", "Sunday + e1·5"));
+    assert!(seen[0].says("vault/mon", "incremental, 80 B"));
+    assert!(seen[1].says("vault/mon", "deleted") && seen[1].says("vault/tue", "✕ needs Monday"));
     let low = &chapters(lab(), LOW_PHONE)[1];
-    assert!(
-        low.says("vault/mon/hole", "e1·5 missing")
-            && low.states("backup").contains(&"tue unusable".to_owned())
+    assert_eq!(
+        low.states("backup"),
+        ["sun whole", "mon deleted", "tue unusable"]
     );
     let refusal =
         "A trial restore of the backup ‘Tuesday’ fails. It rests on ‘Monday’, which is gone.";
@@ -89,7 +77,7 @@ fn backups_show_the_values_that_a_chapter_speaks_of_and_go_by_their_names() {
 }
 
 #[test]
-fn a_backup_that_a_chapter_shows_says_how_far_its_snapshot_and_its_log_reach() {
+fn a_backup_says_how_far_it_reaches_and_whether_it_has_a_log() {
     let script = "snapshot 1\nrun 1s\na set /limit \"200\"\nuntil quiet\nbackup full from=1 as=b\nuntil backup b whole";
     let streamed = "backup hot from=2 as=c\nrun 1s";
     let lab = lesson(
@@ -97,20 +85,8 @@ fn a_backup_that_a_chapter_shows_says_how_far_its_snapshot_and_its_log_reach() {
         &[["show: b", script, "One."], ["show: c", streamed, "Two."]],
     );
     let seen = chapters(lab, LAPTOP);
-    assert_eq!(seen[0].states("backup-snapshot"), ["b/e1·4 whole"]);
-    assert_eq!(
-        seen[0].states("backup-entry"),
-        ["b/e1·4 stored", "b/e1·5 stored"]
-    );
-    assert!(
-        seen[0].says("vault/b/snapshot", "/limit: 100")
-            && seen[1].says("vault/c/snapshot", "/limit: 200")
-    );
-    assert!(
-        seen[1].says("vault/b/tab", "b: full, up to e1·5")
-            && seen[1].says("vault/c", "streamed, no log")
-    );
-    assert!(seen[1].states("backup-entry").is_empty());
+    assert!(seen[0].says("vault/b/tab", "up to e1·5") && seen[0].mentions("vault/b/tab", "full"));
+    assert!(seen[1].says("vault/c/tab", "up to e1·5") && seen[1].mentions("vault/c/tab", "no log"));
 }
 
 #[test]
@@ -126,7 +102,7 @@ fn a_low_vault_shows_five_backups_and_each_after_the_first_is_one_move() {
 }
 
 #[test]
-fn a_snapshot_that_a_chapter_shows_lists_what_the_text_speaks_of() {
+fn a_snapshot_that_a_chapter_shows_gets_a_close_up_of_what_the_text_speaks_of() {
     let script = "repeat 3 snapshot $i\nrun 1s\na set /mode \"paused\"\nuntil quiet";
     let chapter = [
         "show: S2/snapshot.100000004",
@@ -135,7 +111,7 @@ fn a_snapshot_that_a_chapter_shows_lists_what_the_text_speaks_of() {
     ];
     for size in [LAPTOP, LOW_PHONE] {
         let seen = &chapters(lesson("", &[chapter]), size)[0];
-        assert!(seen.says("S2/snapshot", "/mode: live"), "{size:?}");
+        assert!(seen.says("close-up/snapshot/S2", "/mode: live"), "{size:?}");
         assert!(seen.says("S2/znode", "/mode: paused"), "{size:?}");
     }
 }
@@ -211,9 +187,6 @@ fn a_backup_copied_onto_all_servers_is_a_restore_and_onto_two_a_loss() {
     let cost = "All disks were set back to e1·4 by hand; given up: /db: test, /limit: 200";
     assert!(seen[2].says("restore", cost));
     assert!(seen[3].states("cause").is_empty());
-    // After the restore, the servers reuse epoch number 2. The backup `aside` was taken when that number was first used, and
-    // must still show the data of that time.
-    assert!(seen[3].says("vault/aside", "/db: test") && seen[2].says("vault/old", "/db: db-a"));
     assert_eq!(after(2)[3].states("cause"), ["cause broken"]);
 }
 
@@ -329,28 +302,14 @@ fn a_second_restore_does_not_give_up_again_what_the_first_has() {
 }
 
 #[test]
-fn a_write_during_a_copy_is_outside_the_backup_until_the_log_travels() {
-    let script = "snapshot 1\nrun 1s\nbackup full from=1 as=b rate=1K\nrun 1200ms\n\
-        a set /db \"db-b\"\nuntil backup b whole";
-    let moves = moves_of(lesson("name b: Sunday", &[["", script, "See `/db`."]]));
-    let written = at(&moves, "proposes e1·5");
-    assert!(written.says("not-backed-up", "not copied yet"));
-    assert!(written.says("vault/b/snapshot", "/db: db-a"));
-    let copied = at(&moves, "copies log.");
-    assert!(copied.says("vault/b/record/e1·5", "/db: db-b"));
-    assert!(copied.states("not-backed-up").is_empty());
-}
-
-#[test]
-fn a_restore_replays_beside_the_servers_and_shows_their_data_before_any_ballot() {
+fn a_restore_stages_its_files_and_the_servers_show_their_data_before_any_ballot() {
     let restore = "restore tue to=1,2,3 until=1.5\nuntil leader\nuntil session a connected";
     // Without names for the backups, the lesson shows other elections vote by vote.
     let moves = moves_of(lesson("", &[["", CHAIN, "Saved."], ["", restore, "Back."]]));
-    assert!(at(&moves, "begins with an empty tree").says("vault/sun", "empty snapshot"));
     let last = at(&moves, "Here it stops, before e1·6 (setData /mode)");
-    assert!(last.says("rebuild/znode", "/limit: 200") && last.says("rebuild", "was 100"));
-    assert!(last.says("rebuild/znode", "/mode: live") && last.says("S1/znode", "/mode: paused"));
-    assert!(at(&moves, "is saved as").says("rebuild/snapshot", "/mode: live"));
+    assert!(
+        last.mentions("restore", "Restoring to e1·5") && last.says("S1/znode", "/mode: paused")
+    );
     assert_eq!(at(&moves, "beside the old ones").states("staged").len(), 3);
     let swapped = at(&moves, "change to the restored files");
     assert!(
@@ -377,7 +336,7 @@ fn data_that_a_question_hides_is_covered() {
 }
 
 #[test]
-fn faults_before_the_first_chapter_leave_a_true_hole_and_no_sign_of_a_flipped_bit() {
+fn faults_before_the_first_chapter_leave_a_lost_backup_and_no_sign_of_a_flipped_bit() {
     let lesson = format!(
         "# Faults\n```zab\nuntil quiet\nclient a\na create /limit\na create /mode\nuntil quiet\n\
          {CHAIN}\nvault delete mon\nvault flip tue file=log.100000001 offset=20 bit=0\n```\n\
@@ -395,7 +354,6 @@ fn faults_before_the_first_chapter_leave_a_true_hole_and_no_sign_of_a_flipped_bi
         seen.states("backup"),
         ["sun whole", "mon deleted", "tue unusable"]
     );
-    assert!(seen.says("vault/mon/hole", "e1·4 missing") && seen.says("vault/tue", "/mode: paused"));
 }
 
 #[test]

@@ -29,7 +29,7 @@ fn every_chapter_of_a_course_keeps_what_it_names_on_a_phone() {
             let chapter = &story.chapters[story.number - 1].id;
             let is_hidden = lab.is_asking() && story.question.as_ref().is_some_and(|it| it.quiet);
             let has_map = lab.lesson().is_some_and(|it| it.map_at(chapter).is_some());
-            if story.here && !is_hidden && !has_map && !shot.has_record_bytes() {
+            if story.here && !is_hidden && !has_map && !shot.layout().is_storage() {
                 for (height, lang) in HEIGHTS.map(|it| [(it, Lang::En), (it, Lang::Zh)]).concat() {
                     let size = (WIDTH, height.max(shot.height_with_close_ups(WIDTH, lang)));
                     let animation = shot.scrolled(size, lang, None);
@@ -90,7 +90,6 @@ fn at_chapter(id: &str, chapter: &str, size: (u32, u32)) -> Seen {
 #[test]
 fn a_phone_shows_the_evidence_of_the_lessons_on_backups() {
     let phone = |id, chapter| at_chapter(id, chapter, (WIDTH, 320));
-    assert!(phone("automatic-recovery", "fuzzy").says("S1/snapshot", "/routes: eu,us"));
     let deleted = phone("cold-and-hot-backup", "real");
     assert_eq!(deleted.states("close-up"), ["S1,S2/routes memory"]);
     assert!(deleted.mentions("close-up", "znode-gone"));
@@ -213,27 +212,12 @@ impl Drawn {
                 require(is_shown, format!("no record is labelled {word}"));
             }
             if is_data_file(word) {
-                // A narrow list labels a snapshot with its zxid.
-                let mut listed = self.of_kind("file").filter(|it| texts(it).next().is_some());
-                let is_shown = listed.any(|it| attribute(it, "data-id").ends_with(word))
-                    || self
-                        .groups
-                        .iter()
-                        .flat_map(texts)
-                        .any(|it| it.contains(word));
+                let is_shown = self
+                    .groups
+                    .iter()
+                    .flat_map(texts)
+                    .any(|it| it.contains(word));
                 require(is_shown, format!("no file {word}"));
-            }
-        }
-        for line in self.groups.iter().filter(|it| it.key.contains("/snapshot")) {
-            if let Some((_, path)) = line.key.split_once("/znode")
-                && named.words.iter().any(|it| it == path)
-            {
-                let is_whole = texts(line).all(|it| it.contains(": ") && !it.contains('…'));
-                let id = &line.key[..2];
-                require(
-                    is_whole || self.close_ups("snapshot", id).any(|it| it.0 == path),
-                    format!("{} is cut", line.key),
-                );
             }
         }
         faults.extend(servers.iter().filter_map(|it| self.unmarked_omission(it)));

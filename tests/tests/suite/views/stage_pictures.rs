@@ -102,7 +102,6 @@ pub(super) fn at<'a>(moves: &'a [Seen], words: &str) -> &'a Seen {
 fn a_fuzzy_snapshot_shows_its_old_value_until_the_replay_repairs_it() {
     let moves = scenario("snapshot-photo");
     let written = at(&moves, "is complete. It may have");
-    assert!(written.says("S1/snapshot", "/apples: 8") && written.says("S1/snapshot", "/pears: 7"));
     assert!(written.says("S1/znode", "/apples: 7"));
     assert!(at(&moves, "loads its newest snapshot").says("S1/znode", "/apples: 8"));
     assert!(at(&moves, "replays write 4").says("S1/znode", "/apples: 7"));
@@ -320,34 +319,11 @@ fn trees_show_what_their_servers_would_answer() {
 }
 
 #[test]
-#[ignore = "slow"]
-fn a_story_about_files_lists_them_with_those_that_are_deleted_or_damaged() {
-    let count = |seen: &Seen, state: &str| {
-        let files = seen.states("file");
-        files.iter().filter(|it| it.ends_with(state)).count()
-    };
-    assert_eq!(
-        count(&chapter("purge", "Twelve files pile up"), "whole"),
-        12
-    );
-    let purged = chapter("purge", "A purge deletes five");
-    assert_eq!((count(&purged, "whole"), count(&purged, "deleted")), (7, 5));
-    let damaged = chapter("purge", "Two snapshots are damaged");
-    assert_eq!(
-        (count(&damaged, "damaged"), count(&damaged, "deleted")),
-        (2, 0)
-    );
-
-    let both = chapter("missing-file", "S1 has two log files");
-    assert!(both.says("files/log.100000001", "e1·1–3"));
-    assert!(both.says("files/log.100000004", "e1·4"));
-    let one = chapter("missing-file", "The older file is deleted").states("file");
-    assert!(one.contains(&"S1/log.100000001 deleted".to_owned()));
-
-    let moves = scenario("forgotten-epoch");
-    assert!(moves[0].says("files/currentEpoch", "e2, name not on disk"));
-    assert!(at(&moves, "S1 loses power").says("files/currentEpoch", "currentEpoch: e1"));
-    assert!(scenario("leader-dies").iter().all(|it| count(it, "") == 0));
+fn a_chapter_that_points_at_an_epoch_file_names_it_on_that_disk() {
+    let seen = chapter("new-epoch", "FOLLOWERINFO reports the accepted epoch");
+    assert_eq!(seen.states("pointed"), ["S1/acceptedEpoch"]);
+    assert!(seen.mentions("S1/epochs", "acceptedEpoch e1"));
+    assert!(!seen.mentions("S2/epochs", "acceptedEpoch"));
 }
 
 #[test]
@@ -371,7 +347,7 @@ fn a_chapter_points_at_servers_clients_and_files_but_not_at_all_servers() {
     assert_eq!(pointed("recipe-config", "one is cut off"), ["b", "S3"]);
     assert_eq!(
         pointed("purge", "A purge deletes five"),
-        ["S1/log.100000009", "S1/snapshot.10000000b"]
+        ["S1/log.100000009"]
     );
     assert!(pointed("disk-full", "All three are equal again").is_empty());
 }

@@ -216,9 +216,7 @@ fn check_lesson(id: &str) -> Result<(), String> {
         {
             return Err(format!("{:?} asks for {least} pixels", shot.line.en));
         }
-        // The bytes of a record take the place of the disks. `stage_bytes` checks that picture.
-        let shows_bytes = picture.groups.iter().any(|it| it.key.starts_with("bytes/"));
-        if !is_chapter || shot.layout() == StageLayout::Clients || shows_bytes {
+        if !is_chapter || shot.layout() == StageLayout::Clients || shot.layout().is_storage() {
             continue;
         }
         if walk.at() > steps {

@@ -1,7 +1,5 @@
-//! Checks the vault and the restores that the stage draws for random runs. Records are looked up
-//! in the raw bytes of the backups, and trees are compared with restores by the engine.
+//! Checks the tabs of the vault and the restores that the row of servers draws for random runs.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::stage::{BOXES, can_be_read};
@@ -11,9 +9,6 @@ use zablab_core::base::{Dice, Lang};
 use zablab_core::history::Timeline;
 use zablab_core::model::{Epoch, Zxid};
 use zablab_core::scenario::{Options, Progress, Runner, parse};
-use zablab_core::storage::backup::trial_options;
-use zablab_core::storage::recover;
-use zablab_core::tree::DataTree;
 use zablab_core::view::stage::{Overlay, Shot, Stage, Story, SvgGroup};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::vault::Declared;
@@ -21,12 +16,6 @@ use zablab_core::world::{Outcome, VaultEvent, World};
 use zablab_tests::{Extent, seeds, sweep};
 
 const PATHS: [&str; 3] = ["/a", "/b", "/c"];
-
-#[test]
-#[ignore = "slow"]
-fn records_that_a_resumed_backup_discards_leave_the_picture() {
-    check(52, &mut Checked::default());
-}
 
 sweep!(
     #[ignore = "slow"]
@@ -36,17 +25,12 @@ fn the_vault_of_random_runs_is_true_and_can_be_read(extent: Extent) {
     let mut checked = Checked::default();
     seeds::or_fresh(1..=extent.seeds(100)).for_each(|seed| check(seed, &mut checked));
     println!("{checked:?}");
-    assert!(
-        checked.records > 500 && checked.copies > 50 && checked.trees > 50 && checked.given_up > 5,
-        "{checked:?}"
-    );
+    assert!(checked.tabs > 500 && checked.given_up > 5, "{checked:?}");
 }
 
 #[derive(Debug, Default)]
 struct Checked {
-    records: usize,
-    copies: usize,
-    trees: usize,
+    tabs: usize,
     given_up: usize,
 }
 
@@ -130,19 +114,15 @@ fn check(seed: u64, checked: &mut Checked) {
         &stops,
         Story::default(),
     );
-    let (mut walk, mut logs, mut used) = (timeline.walk(0), CopiedLogs::default(), Arc::from(""));
+    let mut walk = timeline.walk(0);
     for moves in 1..=stage.moves().len() {
         let mut restored = None;
         while walk.at() < stage.scene(moves).steps
             && let Some(step) = walk.next(timeline)
         {
             for outcome in &step.outcomes {
-                if let Outcome::Vault(event) = outcome {
-                    logs.note(walk.world());
-                    used = Arc::clone(event.backup());
-                    if let VaultEvent::Restored { declared, .. } = event {
-                        restored = Some(declared.clone());
-                    }
+                if let Outcome::Vault(VaultEvent::Restored { declared, .. }) = outcome {
+                    restored = Some(declared.clone());
                 }
             }
         }
@@ -157,8 +137,10 @@ fn check(seed: u64, checked: &mut Checked) {
             .and_then(|()| {
                 restored.map_or(Ok(()), |it| restore_is_named(&shot, &it, timeline, checked))
             })
-            .and_then(|()| logs.hold_what_is_drawn(&shot, checked))
-            .and_then(|()| tree_is_the_engines(&shot, walk.world(), &used, checked));
+            .and_then(|()| match stops.contains(&walk.at()) {
+                true => tabs_name_their_last_zxids(&shot, walk.world(), checked),
+                false => Ok(()),
+            });
         if let Err(why) = result {
             panic!(
                 "seed {seed}, move {moves}, {:?}: {why}\n{script}",
@@ -231,169 +213,24 @@ fn zxids(label: &str) -> Vec<Zxid> {
     label.split(", ").flat_map(range).collect()
 }
 
-/// The bytes of each backup's logs as they were copied, before any bit flipped, and its parent.
-#[derive(Default)]
-struct CopiedLogs(BTreeMap<String, (Vec<u8>, Option<Arc<str>>)>);
-
-impl CopiedLogs {
-    fn note(&mut self, world: &World) {
-        for (name, backup) in world.vault().iter() {
-            let logs = backup
-                .files
-                .iter()
-                .filter(|(file, _)| file.starts_with("log."));
-            let bytes: Vec<u8> = logs.flat_map(|(_, it)| it.to_vec()).collect();
-            let (known, parent) = self.0.entry(name.to_string()).or_default();
-            known.truncate(bytes.len());
-            known.extend(&bytes[known.len()..]);
-            parent.clone_from(&backup.manifest.parent);
-        }
-    }
-
-    /// The bytes from a zxid to the end of its record, whose length stands 16 bytes earlier.
-    fn record(&self, backup: &str, zxid: Zxid) -> Option<&[u8]> {
-        let bytes = &self.0.get(backup)?.0;
-        let mut found =
-            (16..bytes.len()).filter(|at| bytes[*at..].starts_with(&zxid.0.to_be_bytes()));
-        found.find_map(|at| {
-            let length = u32::from_be_bytes(*bytes[at - 16..].first_chunk()?) as usize;
-            bytes
-                .get(at..=at + length - 12)
-                .filter(|it| it.ends_with(b"B"))
-        })
-    }
-
-    fn is_in_chain(&self, backup: &str, zxid: Zxid) -> bool {
-        let mut chain = std::iter::successors(Some(backup), |it| self.0.get(*it)?.1.as_deref());
-        chain.any(|it| self.record(it, zxid).is_some())
-    }
-
-    fn hold_what_is_drawn(&self, shot: &Shot, checked: &mut Checked) -> Result<(), String> {
-        let animation = shot.animation(1220, 600, Lang::En);
-        let (groups, table) = (animation.at(u32::MAX).groups, shot.table(Lang::En));
-        for group in of_kind(&groups, "backup-entry") {
-            let (backup, last) = attribute(group, "data-id")
-                .split_once('/')
-                .expect("two parts");
-            let bytes = zxid(last)
-                .and_then(|it| self.record(backup, it))
-                .ok_or(format!("{backup} lacks {last}"))?;
-            let all = attribute(group, "data-zxids");
-            if !zxids(all).iter().all(|it| self.is_in_chain(backup, *it)) {
-                return Err(format!("the chain of {backup} lacks some of {all}"));
-            }
-            if let [_, what] = texts(group)[..]
-                && let Some((path, value)) = what.split_once(": ")
-            {
-                let has = |text: &str| bytes.windows(text.len()).any(|it| it == text.as_bytes());
-                let is_told = table
-                    .rows
-                    .iter()
-                    .any(|it| it[0] == backup && it[3].contains(what));
-                if !(has(path) && has(value) && is_told) {
-                    return Err(format!(
-                        "{last} in {backup} is not {what}, or not in {table:?}"
-                    ));
-                }
-            }
-            checked.records += 1;
-        }
-        let Some(transfer) = of_kind(&groups, "transfer").next() else {
-            return Ok(());
-        };
-        let (backup, _) = attribute(transfer, "data-id")
-            .split_once('/')
-            .expect("two parts");
-        let is_increment = shot.line.en.starts_with("Only the records");
-        let frames = (0..animation.duration_ms()).step_by(1_000);
-        for copy in frames
-            .flat_map(|ms| animation.at(ms).groups)
-            .filter(|it| it.key.starts_with("copy"))
-        {
-            for zxid in texts(&copy)
-                .first()
-                .filter(|it| it.starts_with('e') && it.contains('·'))
-                .map(|it| zxids(it))
-                .unwrap_or_default()
-            {
-                if self.record(backup, zxid).is_none()
-                    && (is_increment || !self.is_in_chain(backup, zxid))
-                {
-                    return Err(format!("{zxid} travels, but is not in {backup}"));
-                }
-                checked.copies += 1;
-            }
-        }
-        Ok(())
-    }
-}
-
-/// The tree that a server would recover from a backup if its log ended at `until`, or `None` if
-/// that lies in the fuzzy part of the snapshot.
-fn recovered(world: &World, backup: &str, until: Zxid) -> Option<DataTree> {
-    let files = world.put_together(backup).ok()?;
-    Some(
-        recover(&files, &trial_options(Some(until)))
-            .outcome
-            .ok()?
-            .tree,
-    )
-}
-
-fn tree_is_the_engines(
+fn tabs_name_their_last_zxids(
     shot: &Shot,
     world: &World,
-    backup: &str,
     checked: &mut Checked,
 ) -> Result<(), String> {
     let groups = shot.animation(1220, 600, Lang::En).at(u32::MAX).groups;
-    let Some(at) = of_kind(&groups, "restore-tree")
-        .chain(of_kind(&groups, "restore-snapshot"))
-        .next()
-    else {
-        return Ok(());
-    };
-    let is_written = attribute(at, "data-kind") == "restore-snapshot";
-    let backup = world
-        .restoring()
-        .filter(|_| is_written)
-        .map_or(backup, |it| &it.declared().backup);
-    let until = zxid(attribute(at, "data-id")).unwrap_or_default();
-    let Some(tree) = recovered(world, backup, until).filter(|_| !shot.line.en.contains("fails"))
-    else {
-        return Ok(());
-    };
-    let line = |path: &&str| {
-        Some(format!(
-            "{path}: {}",
-            String::from_utf8_lossy(tree.node(path)?.data.as_deref()?)
-        ))
-    };
-    let expected: Vec<String> = PATHS.iter().filter_map(line).collect();
-    let is_znode = |it: &&SvgGroup| {
-        it.key.starts_with("rebuild/")
-            && it.key.contains("/znode/")
-            && attribute(it, "data-state") != "deleted"
-    };
-    let mut drawn: Vec<&str> = groups.iter().filter(is_znode).flat_map(texts).collect();
-    drawn.sort_unstable();
-    let rows = shot.table(Lang::En).rows;
-    let told = rows
-        .iter()
-        .find(|it| it[0] == "Restore")
-        .map(|it| it.concat())
-        .unwrap_or_default();
-    checked.trees += 1;
-    match drawn == expected
-        && expected
-            .iter()
-            .all(|it| told.contains(&it.replace(':', "")))
-    {
-        true => Ok(()),
-        false => Err(format!(
-            "at {until}, {expected:?} is drawn as {drawn:?} and told as {told}"
-        )),
+    let is_whole = |it: &&SvgGroup| matches!(attribute(it, "data-state"), "whole" | "verified");
+    for tab in of_kind(&groups, "backup").filter(is_whole) {
+        let (name, said) = (attribute(tab, "data-id"), texts(tab).join(" "));
+        let backup = world.vault().get(name).ok_or(format!("{name} is gone"))?;
+        let last = backup.zxid;
+        let ends = [last.on_page().to_string(), format!("–{}", last.counter())];
+        if !said.contains(name) || last.0 > 0 && !ends.iter().any(|it| said.contains(it)) {
+            return Err(format!("{name} ends at {}, but says {said:?}", ends[0]));
+        }
+        checked.tabs += 1;
     }
+    Ok(())
 }
 
 fn later_records_are_above_the_restore_point(shot: &Shot) -> Result<(), String> {
@@ -410,7 +247,7 @@ fn later_records_are_above_the_restore_point(shot: &Shot) -> Result<(), String> 
         numbers.nth(1).expect("a shape has a place")
     };
     let point = zxid(attribute(line, "data-id"));
-    let mut records = of_kind(&groups, "entry").chain(of_kind(&groups, "backup-entry"));
+    let mut records = of_kind(&groups, "entry");
     match records.find(|it| zxids(attribute(it, "data-zxids")).pop() > point && y(it) > y(line)) {
         Some(below) => Err(format!("{} is below the line at {point:?}", below.key)),
         None => Ok(()),

@@ -17,7 +17,7 @@ use super::layout::plan::StagePlan;
 use super::marks::{self, Entrance, Layer, Mark};
 use super::shot::Shot;
 use super::svg::{Label, Picture};
-use super::timing::{CHANGE, HANDOVER, LEAD, LOSS, PAN, REST, STAGGER, TIMEOUT, Timing};
+use super::timing::{CHANGE, LOSS, PAN, REST, STAGGER, TIMEOUT, Timing};
 use super::wires::{self, Surroundings, Wire};
 use crate::Lang;
 use zablab_sim::world::End;
@@ -44,17 +44,13 @@ impl Animation {
     pub(crate) fn of(shot: &Shot, size: (f32, f32), lang: Lang) -> Self {
         let (outline, overlay) = (&*shot.outline, &shot.overlay);
         let close_ups = shot.close_ups_in(size, lang);
-        let plan_for = |needs| {
-            let reserved = close_ups.map_or(0.0, |(_, height)| height);
-            let mut plan = StagePlan::above(outline, needs, (size, reserved), lang);
-            plan.close_ups = close_ups.map(|(steps, _)| (steps, plan.height));
-            plan.height += reserved / plan.zoom;
-            match shot.extra_memory {
-                Some(more) => plan.grown(outline.lanes, more as f32),
-                None => plan,
-            }
-        };
-        let mut plan = plan_for(shot.needs());
+        let reserved = close_ups.map_or(0.0, |(_, height)| height);
+        let mut plan = StagePlan::above(outline, shot.needs(), (size, reserved), lang);
+        plan.close_ups = close_ups.map(|(steps, _)| (steps, plan.height));
+        plan.height += reserved / plan.zoom;
+        if let Some(more) = shot.extra_memory {
+            plan = plan.grown(outline.lanes, more as f32);
+        }
         plan.is_interactive = shot.is_interactive;
         let columns = StageColumns::of(&plan, &shot.after, outline);
         let drawn = |plan: &StagePlan, columns: &StageColumns, scene: &Scene| {
@@ -98,39 +94,16 @@ impl Animation {
             scroll: None,
             columns,
         };
-        if shot.after.shown_bytes(overlay).is_some() {
-            (animation.wires, animation.columns) = Default::default();
-            let before = match shot.is_still() {
-                true => after.clone(),
-                false => {
-                    let columns = StageColumns::of(&plan, &shot.before, outline);
-                    drawn(&plan, &columns, &shot.before)
-                }
-            };
-            // The two pictures share a place, so the old one leaves before the new one comes.
-            animation.changes = paired(before, after);
-            for change in animation.changes.iter_mut().filter(|it| it.differs()) {
-                change.start = if change.from.is_none() { CHANGE } else { 0.0 };
-                change.length = CHANGE;
-            }
-            return animation;
-        }
         if shot.is_still() {
             animation.changes = paired(after.clone(), after);
             animation.wires.iter_mut().for_each(Wire::hurry);
             return animation;
         }
-        // The vault opens or closes together with the columns.
-        let needs = shot.needs_of(&shot.before);
-        let old_plan = (needs.vault != shot.needs().vault).then(|| plan_for(needs));
-        let old_plan = old_plan
-            .filter(|it| it.side != plan.side && it.zoom == plan.zoom)
-            .unwrap_or_else(|| plan.clone());
-        let old = StageColumns::of(&old_plan, &shot.before, outline);
+        let old = StageColumns::of(&plan, &shot.before, outline);
         let widened = old.widened_like(&animation.columns);
         let before = drawn(&plan, &widened, &shot.before);
         if widened != old {
-            animation.pan = paired(drawn(&old_plan, &old, &shot.before), before.clone());
+            animation.pan = paired(drawn(&plan, &old, &shot.before), before.clone());
             animation.pan.iter_mut().for_each(|it| it.length = PAN);
         }
         let mut changes = paired(before, after);
@@ -272,7 +245,6 @@ impl Animation {
             // Two kinds of label change without waiting for the event that causes the change: one on a server that is
             // fsyncing, since it announces the fsync, and one that disappears.
             let is_name = matches!(mark.shape, Shape::Pill(..)) && (forces || change.to.is_none());
-            let departure = |turn: f32| LEAD + timing.carrying.1 * turn;
             let awaits_files = scene
                 .transfers
                 .iter()
@@ -303,10 +275,6 @@ impl Animation {
             }
             change.source = mark.source.filter(|_| is_new).or(change.source);
             (change.start, change.length) = match mark.entrance {
-                Entrance::Carried(_, turn) if is_new => (departure(turn), timing.carrying.0),
-                Entrance::Delivered(turn) if change.to.is_some() => {
-                    (departure(turn) + timing.carrying.0 - HANDOVER, HANDOVER)
-                }
                 _ if is_new && mark.source.is_some() => (start, LOSS),
                 _ if change.falls() && forces => (timing.forced - CHANGE, CHANGE),
                 _ if change.is_thrown() => (start, LOSS),

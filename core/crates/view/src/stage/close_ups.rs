@@ -4,21 +4,23 @@
 use super::animation::Animation;
 use super::change::{drawn, paired};
 use super::draw::{Shape, TextBox, ZnodeShape};
+use super::facts::znodes::in_snapshot;
 use super::layout::geometry::{Area, Point, area};
 use super::layout::width::bold;
 use super::marks::{Layer, Mark, backup_words, fitting};
 use super::shot::Shot;
 use super::story::StageLayout;
 use crate::Lang;
+use crate::facts::servers::files::SnapshotState;
 use zablab_store::base::Order;
 
 const PADDING: f32 = 5.0;
 const LINE: f32 = 19.0;
 const AMPLE: (u32, u32) = (2_400, 700);
 
-/// A znode as it is drawn in a memory, a snapshot or the tree of a restore.
+/// A znode as it is drawn in a memory, or held by a snapshot.
 struct DrawnZnode<'a> {
-    /// The key of what holds it, such as `S1` or `S1/snapshot…`.
+    /// The key of what holds it, such as `S1` or `S1/snapshot`.
     holder: &'a str,
     path: &'a str,
     shape: ZnodeShape,
@@ -48,7 +50,9 @@ pub fn close_ups(shot: &Shot, stage: &Animation, is_named: &dyn Fn(&str) -> bool
     }
     let lang = stage.plan.lang;
     let ample = shot.grown(AMPLE.1 / 2).animation(AMPLE.0, AMPLE.1, lang);
-    let (all, shown) = (znodes(&ample), znodes(stage));
+    let saved = saved_znodes(shot, &ample);
+    let all = znodes(&mut ample.final_marks().chain(&saved));
+    let shown = znodes(&mut stage.final_marks());
     let in_memory = || shown.iter().filter(|it| is_memory(it.holder));
     let is_missed = |znode: &DrawnZnode| {
         let own = shown
@@ -70,7 +74,7 @@ pub fn close_ups(shot: &Shot, stage: &Animation, is_named: &dyn Fn(&str) -> bool
     for held in all.chunk_by(|one, next| one.holder == next.holder) {
         let mut znodes = Vec::from_iter(held.iter().map(|it| it.shape.clone()));
         znodes.order_by_key(|it| it.text.clone());
-        let (title, owners) = place(shot, held[0].holder, lang);
+        let (title, owners) = place(held[0].holder, lang);
         match boxes
             .iter_mut()
             .find(|it| it.title == title && it.znodes == znodes)
@@ -164,38 +168,39 @@ fn is_memory(holder: &str) -> bool {
 }
 
 /// The title of a box, with `#` for the owner, and that owner.
-fn place(shot: &Shot, holder: &str, lang: Lang) -> (&'static str, String) {
-    let mut parts = holder.split('/');
-    let (first, second) = (parts.next().unwrap_or_default(), parts.next());
-    let mut backups = shot.after.state.vault.backups.iter();
-    let kind = match (first, second) {
-        ("vault", Some(id)) if let Some(backup) = backups.find(|it| &*it.name == id) => {
-            let name = backup_words(backup, &shot.outline, lang).name;
-            return (lang.pick("Snapshot in ‘#’", "“#”里的快照"), name);
-        }
-        ("rebuild", _) => lang.pick("Restored tree", "恢复出的数据树"),
-        (_, Some("staged")) => lang.pick("New snapshot of #", "# 的新快照"),
-        (_, Some(_)) => lang.pick("Snapshot of #", "# 的快照"),
-        (_, None) => lang.pick("Memory of #", "# 的内存"),
-    };
-    (kind, first.to_owned())
+fn place(holder: &str, lang: Lang) -> (&'static str, String) {
+    match holder.split_once('/') {
+        Some((id, _)) => (lang.pick("Snapshot of #", "# 的快照"), id.to_owned()),
+        None => (lang.pick("Memory of #", "# 的内存"), holder.to_owned()),
+    }
 }
 
-fn znodes(stage: &Animation) -> Vec<DrawnZnode<'_>> {
-    let marks = stage
-        .changes
-        .iter()
-        .flat_map(|it| &it.to)
-        .map(|it| &it.mark);
+/// The znodes of the snapshots that have a title in `ample`. No column draws these.
+fn saved_znodes(shot: &Shot, ample: &Animation) -> Vec<Mark> {
+    let mut marks = Vec::new();
+    for server in (shot.after.state.servers.iter()).filter(|_| !shot.overlay.is_quiet) {
+        let file = server.files.newest().filter(|file| {
+            let title = format!("{}/snapshot{}/title", server.id, file.zxid);
+            file.state != SnapshotState::Damaged && ample.final_marks().any(|it| *it.key == title)
+        });
+        for znode in in_snapshot(file.and_then(|it| it.tree.as_ref()), &shot.after.paths) {
+            let key = format!("{}/snapshot/znode{}", server.id, znode.path);
+            let shape = Shape::Node(ZnodeShape {
+                text: znode.path.to_string(),
+                value: znode.value,
+                ..ZnodeShape::default()
+            });
+            marks.push(Mark::new(&key, (Layer::Card, Area::default()), shape));
+        }
+    }
+    marks
+}
+
+fn znodes<'a>(marks: &mut dyn Iterator<Item = &'a Mark>) -> Vec<DrawnZnode<'a>> {
     let znodes = marks.filter_map(|mark| {
         let (holder, path) = mark.key.split_once("/znode")?;
-        let mut shape = match &mark.shape {
-            Shape::Node(it) => it.clone(),
-            Shape::Words(it) => ZnodeShape {
-                text: it.text.clone(),
-                ..ZnodeShape::default()
-            },
-            _ => return None,
+        let Shape::Node(mut shape) = mark.shape.clone() else {
+            return None;
         };
         if !shape.value.is_empty() {
             shape.text = format!("{}: {}", shape.text, std::mem::take(&mut shape.value));

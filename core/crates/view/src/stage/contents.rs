@@ -6,12 +6,12 @@ use super::draw::Shape;
 use super::svg::SvgGroup;
 
 impl Animation {
-    /// Whether the group is a record, a znode, a snapshot, or a card such as that of a file.
+    /// Whether the group is a record, a znode, a snapshot, or a card such as that of a backup.
     pub fn shows_data(&self, group: &SvgGroup) -> bool {
-        use Shape::{Card, Copy, Entry, Node, Snapshot, ZnodeCard};
+        use Shape::{Card, Entry, Node, Snapshot, ZnodeCard};
         matches!(
             self.mark_of(group).map(|it| &it.mark.shape),
-            Some(Entry(_) | Copy(_) | Node(_) | ZnodeCard(_) | Snapshot(_) | Card(_))
+            Some(Entry(_) | Node(_) | ZnodeCard(_) | Snapshot(_) | Card(_))
         )
     }
 

@@ -2,8 +2,7 @@
 
 use super::animation::Animation;
 use super::draw::{
-    CopyBox, CopyLook, RecordBox, Shape, SnapshotShape, StageIcon, TextBox, VoteFields, ZnodeCard,
-    ZnodeShape,
+    RecordBox, Shape, SnapshotShape, StageIcon, TextBox, VoteFields, ZnodeCard, ZnodeShape,
 };
 use super::facts::state::RecordLook;
 use super::layout::geometry::{Area, area, point};
@@ -37,7 +36,6 @@ enum Meaning {
     EmptySnapshot,
     DamagedSnapshot,
     Backup,
-    BackedUpRecord,
     DeletedBackup,
     Znode,
     UndecidedZnode,
@@ -76,7 +74,6 @@ impl Meaning {
             Self::Snapshot => lang.pick("snapshot up to here", "到此处为止的快照"),
             Self::DamagedSnapshot => lang.pick("damaged snapshot", "损坏的快照"),
             Self::Backup => lang.pick("backup", "备份"),
-            Self::BackedUpRecord => lang.pick("records in a backup", "备份中的记录"),
             Self::DeletedBackup => lang.pick("lost backup", "丢失的备份"),
             Self::Znode => lang.pick("znode in memory", "内存中的 znode"),
             Self::UndecidedZnode => lang.pick("znode, no commit seen", "znode，未见提交"),
@@ -153,7 +150,6 @@ impl Meaning {
             },
             Shape::Highlight => Self::Subject,
             Shape::Slot(None) if !mark.key.contains("/empty") => return None,
-            Shape::Copy(copy) if copy.look != CopyLook::Stored => return None,
             Shape::Bubble(..)
             | Shape::Card(_)
             | Shape::Link {
@@ -183,7 +179,6 @@ impl Meaning {
             Shape::Snapshot(_) => Self::Snapshot,
             Shape::Card(card) if card.class == "card-band" => Self::Backup,
             Shape::Card(card) if card.class == "card-deleted" => Self::DeletedBackup,
-            Shape::Copy(_) => Self::BackedUpRecord,
             Shape::Node(znode) if znode.is_undecided => Self::UndecidedZnode,
             Shape::Node(_) => Self::Znode,
             Shape::Bubble(..) => Self::Client,
@@ -316,11 +311,6 @@ fn sample(shape: Shape) -> (Shape, Area) {
             number: String::new(),
             words: String::new(),
             ..record
-        }),
-        Shape::Copy(copy) => Shape::Copy(CopyBox {
-            number: String::new(),
-            words: String::new(),
-            ..copy
         }),
         Shape::Snapshot(file) => Shape::Snapshot(SnapshotShape {
             fuzzy: 0.0,

@@ -162,11 +162,6 @@ impl Stage {
             &story,
             &writes,
         );
-        // Each of these pictures stands alone, so columns that followed the vault would flicker.
-        for scene in &mut scenes {
-            let chain = &mut Arc::make_mut(scene).chain;
-            (chain.is_subject, chain.source) = (false, None);
-        }
         if story.layouts.has(StageLayout::Clients) {
             let earlier = before.and_then(|it| it.after.client_side.as_ref());
             let side = ClientScene::live(timeline, world, earlier, story.lock.as_deref());

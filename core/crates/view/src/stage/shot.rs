@@ -13,9 +13,9 @@ use super::facts::sends::DeliveryState;
 use super::facts::vault::BackupStatus;
 use super::layout::needs::Needs;
 use super::layout::outline::Outline;
-use super::layout::plan::{StagePlan, least_zoom};
-use super::marks::{bytes_height, close_ups_height};
-use super::story::{Overlay, Presentation, StageLayout, Story};
+use super::layout::plan::StagePlan;
+use super::marks::close_ups_height;
+use super::story::{Overlay, Presentation, StageLayout};
 use super::table::{self, Table};
 use super::timing::Timing;
 use crate::telling::moves::MoveTopic;
@@ -207,11 +207,7 @@ impl Shot {
             return picture.min_height(width.max(1) as f32) as u32 + 1;
         }
         let (outline, width) = (&self.outline, width.max(1) as f32);
-        let mut height = StagePlan::min_height(outline, self.needs(), width, lang);
-        if outline.story.points_at(self.after.steps, Story::BYTES) {
-            height = height.max(bytes_height(outline.record_fields) * least_zoom(width));
-        }
-        height as u32 + 1
+        StagePlan::min_height(outline, self.needs(), width, lang) as u32 + 1
     }
 
     /// The least height at which the close-ups of what the chapter names have room too.
@@ -265,7 +261,7 @@ impl Shot {
 
     /// Whether the chapter asks for the bytes of a record, and that record was found.
     pub fn has_record_bytes(&self) -> bool {
-        self.after.bytes.is_some()
+        true
     }
 
     /// Whether a box of this size shows the log rows that matter without shrinking the picture.
@@ -299,11 +295,7 @@ impl Shot {
     }
 
     pub(crate) fn needs(&self) -> Needs {
-        self.needs_of(&self.after)
-    }
-
-    pub(crate) fn needs_of(&self, scene: &Scene) -> Needs {
-        self.needs_in(&self.outline, scene)
+        self.needs_in(&self.outline, &self.after)
     }
 
     fn needs_in(&self, outline: &Outline, scene: &Scene) -> Needs {

@@ -153,9 +153,6 @@ pub struct Story {
     /// Whether the reader works on a task. The client's view then shows a request, its commit and
     /// its reply as separate moves.
     pub is_task: bool,
-    /// The server whose files are listed at the right edge of the picture. The list is omitted if the backup vault or the
-    /// external store is drawn there.
-    pub lists_files_of: Option<ServerId>,
     /// Display names for clients, by their names in the script.
     pub people: Vec<(String, Text)>,
     /// Display names for data values that clients read.
@@ -200,7 +197,6 @@ impl Default for Story {
             unplanned_from: None,
             own_from: None,
             is_task: false,
-            lists_files_of: None,
             people: Vec::new(),
             values: Vec::new(),
             backups: Vec::new(),

@@ -2,9 +2,7 @@
 
 use super::facts::state::RecordLook;
 use super::layout::rows::{ROWS_MAX, Rows};
-use super::marks::{
-    Pile, bytes_title, client_status, delay_words, field_name, role_words, store_words,
-};
+use super::marks::{Pile, client_status, delay_words, role_words, store_words};
 use super::shot::Shot;
 use super::vault_table;
 use super::wires::texts;
@@ -16,7 +14,7 @@ use crate::Lang;
 pub struct Table {
     /// The column headers.
     pub head: Vec<String>,
-    /// Servers from left to right, then clients, sites, files, the store and backups.
+    /// Servers from left to right, then clients, sites, the store and backups.
     pub rows: Vec<Vec<String>>,
 }
 
@@ -177,34 +175,11 @@ pub(crate) fn of(shot: &Shot, lang: Lang) -> Table {
             );
         }
     }
-    if let Some((server, _)) = outline.listed {
-        let said = scene.listing.iter().map(|it| {
-            let detail = it
-                .details(outline.zxids(), lang)
-                .into_iter()
-                .find(|_| !shot.overlay.is_quiet);
-            format!("{} {}", it.name, detail.unwrap_or_default())
-        });
-        add(
-            &say!(lang, "Files of {server}", "{server} 的文件"; server),
-            said.collect(),
-        );
-    }
-    if let Some(record) = scene.shown_bytes(&shot.overlay) {
-        let said = record.fields.iter().map(|it| {
-            let (name, view) = (field_name(it, lang), &it.view);
-            format!("{name} {} B {}", view.len, view.meaning.get(lang))
-        });
-        add(
-            &bytes_title(record, outline.zxids(), lang)[0],
-            said.collect(),
-        );
-    }
     if let Some(store) = &scene.state.store {
         let lines = store_words(store, scene, outline.zxids(), lang).into_iter();
         let said = lines.map(|it| format!("{} {}", it.who[0], it.result[1]));
         add(lang.pick("Store", "存储"), said.collect());
     }
-    table.rows.extend(vault_table::rows(shot, &rows, lang));
+    table.rows.extend(vault_table::rows(shot, lang));
     table
 }

@@ -3,7 +3,6 @@
 use super::animation::Animation;
 use super::draw::Shape;
 use super::layout::geometry::{Area, area, point, within};
-use super::layout::vault::VaultColumns;
 use super::marks::Mark;
 use super::svg::Label;
 use crate::Lang;
@@ -29,14 +28,7 @@ pub struct Pressable {
 impl Animation {
     /// Everything that can be pressed after the motion has ended. Nested targets come after their containers.
     pub fn pressables(&self) -> Vec<Pressable> {
-        let mut all: Vec<Pressable> = Vec::new();
-        for it in self.final_marks().filter_map(|it| self.pressable(it)) {
-            // A backup may be drawn as several elements, so merge their areas into one clickable target.
-            match all.iter_mut().find(|known| known.target == it.target) {
-                Some(known) => known.area = around_both(known.area, it.area),
-                None => all.push(it),
-            }
-        }
+        let mut all = Vec::from_iter(self.final_marks().filter_map(|it| self.pressable(it)));
         all.extend(self.messages());
         let columns = self.chart_controls().into_iter().flat_map(|it| &it.columns);
         all.extend(columns.flat_map(|it| it.messages.clone()));
@@ -134,20 +126,7 @@ impl Animation {
             ("backup", _) if *state != "deleted" => {
                 let name = say!(lang, "backup {id}", "备份 {id}"; id);
                 let target = Target::Backup(id.clone());
-                // Only the label of a band is the backup's, so that the vault itself is easy to
-                // press.
-                let x = if own.y < self.plan.log_bottom {
-                    VaultColumns::of(&self.plan).names.0
-                } else {
-                    own.x
-                };
-                (
-                    target,
-                    format!("backup-{id}"),
-                    name,
-                    area(x, own.y, own.right() - x, own.height),
-                    None,
-                )
+                (target, format!("backup-{id}"), name, own, None)
             }
             _ => return None,
         };
@@ -240,7 +219,7 @@ fn message(id: u64, label: &Label, lang: Lang) -> Pressable {
     }
 }
 
-fn around_both(one: Area, other: Area) -> Area {
+pub(super) fn around_both(one: Area, other: Area) -> Area {
     let (x, y) = (one.x.min(other.x), one.y.min(other.y));
     let (right, bottom) = (
         one.right().max(other.right()),

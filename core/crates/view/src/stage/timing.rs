@@ -3,14 +3,10 @@
 //!
 //! These are the times of a Step. Play runs the moves of a phase faster, to fit them into its pace.
 
-use super::facts::restore::Rebuild;
 use super::facts::scene::Scene;
 use super::facts::sends::{DeliveryState, Send};
-use super::facts::transfer::Cargo;
 use super::layout::columns::{partings, wide};
-use super::layout::needs::VaultRole;
 use super::layout::outline::Outline;
-use super::layout::rows::{ROWS_MAX, Rows};
 use zablab_sim::world::End;
 
 /// The time in which the servers' columns change their widths, before anything else moves.
@@ -27,12 +23,6 @@ pub(crate) const LOSS: f32 = 900.0;
 pub(crate) const FIELD: f32 = 300.0;
 /// The time that a timeout takes to run down.
 pub(crate) const TIMEOUT: f32 = 1_900.0;
-/// The time that files take to travel between a disk and the vault.
-const FILE: f32 = 1_700.0;
-/// The time that a value takes to rise from the vault into the tree of a restore.
-const RISE: f32 = 900.0;
-/// The delay between two copies that take the same way, which keeps them apart.
-const HEADWAY: f32 = 450.0;
 /// The last part of the way, in which a travelling copy turns into what it delivers.
 pub(crate) const HANDOVER: f32 = 180.0;
 /// The pause between the first messages of an animation and the responses to them.
@@ -51,8 +41,6 @@ pub(crate) struct Timing {
     pub(crate) forced: f32,
     /// When the last message has arrived.
     pub(crate) arrived: f32,
-    /// The time that one copy travels, and the time between the first and the last departure.
-    pub(crate) carrying: (f32, f32),
 }
 
 impl Timing {
@@ -82,23 +70,13 @@ impl Timing {
         } else {
             0.0
         };
-        let carrying = match scene.transfers.first() {
-            Some(it) => {
-                let records = if it.cargo == Cargo::FilesBack {
-                    &scene.chain.zxids
-                } else {
-                    &it.records
-                };
-                let copies = Rows::of(scene, outline, ROWS_MAX).split(records).len()
-                    + usize::from(it.has_snapshot);
-                (FILE, HEADWAY * copies.saturating_sub(1) as f32)
-            }
-            None if scene.rebuild.as_ref().is_some_and(Rebuild::reads) => (RISE, 0.0),
-            None => (0.0, 0.0),
+        let copying = if scene.transfers.is_empty() {
+            0.0
+        } else {
+            LOSS
         };
-        let first_end = LEAD + longest(0).max(forcing).max(carrying.0 + carrying.1);
+        let first_end = LEAD + longest(0).max(forcing).max(copying);
         Self {
-            carrying,
             phases: [(LEAD, longest(0)), (first_end + REST, longest(1))],
             forced: LEAD + FSYNC,
             arrived: if longest(1) > 0.0 {
@@ -111,8 +89,7 @@ impl Timing {
 
     /// An upper bound on the duration of the move, for any size of box.
     pub(crate) fn longest(before: &Scene, after: &Scene, outline: &Outline) -> f32 {
-        let pans = VaultRole::of(before) != VaultRole::of(after)
-            || wide(before, outline) != wide(after, outline)
+        let pans = wide(before, outline) != wide(after, outline)
             || partings(before, outline) != partings(after, outline)
             || outline.drawn_in(before) != outline.drawn_in(after);
         let is_timed = after.servers().any(|(server, it)| {

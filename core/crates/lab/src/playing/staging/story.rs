@@ -4,10 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use zablab_sim::history::{Beat, Timeline};
-use zablab_sim::protocol::Switch;
-use zablab_sim::world::command::DamageKind;
-use zablab_sim::world::{Command, Outcome, Step};
-use zablab_store::base::{Lang, ServerId, Text};
+use zablab_store::base::{Lang, Text};
 use zablab_store::model::{TxnBody, Zxid};
 use zablab_view::stage::{NamedWrite, Story, StoryChapter, Which};
 
@@ -109,9 +106,6 @@ impl StageInput<'_> {
             }
         };
         let drawn = &source.drawn;
-        if drawn.has(Detail::Files) || story.shows_rounds || pointed().next().is_some() {
-            story.lists_files_of = self.server_with_files(drawn.has(Detail::Files));
-        }
         (story.shows_epochs, story.shows_snapshots) =
             (drawn.has(Detail::Epochs), drawn.has(Detail::Snapshots));
         story.shows_trees = drawn.has(Detail::Trees);
@@ -207,38 +201,6 @@ impl StageInput<'_> {
         let words = texts.flat_map(|it| it.en.split(|it: char| !it.is_alphanumeric() && it != '·'));
         let zxids = words.filter(|it| it.contains('·')).filter_map(written_zxid);
         zxids.map(|it| it.on_page().to_string()).collect()
-    }
-
-    /// Picks the server whose files the stage lists. That is the server whose log or epoch file a chapter highlights (snapshots
-    /// are drawn anyway). Failing that, if the lesson draws files, it is the first server that
-    /// loses a whole file.
-    fn server_with_files(&self, draws_files: bool) -> Option<ServerId> {
-        let timeline = &self.run.branches().first()?.whole().timeline;
-        let recording = timeline.recording();
-        let mut shown = recording
-            .beats
-            .iter()
-            .flat_map(|it| self.things_shown_at(it));
-        let named = shown.find_map(|word| {
-            let (server, file) = word.strip_prefix('S')?.split_once('/')?;
-            let id = server.parse().ok().map(ServerId);
-            id.filter(|_| file.starts_with("log.") || file.ends_with("Epoch"))
-        });
-        let loses_name = |step: &Step| {
-            let is_it = |it: &Outcome| matches!(it, Outcome::Died { lost: Some(lost), .. } if !lost.names.is_empty());
-            step.outcomes.iter().any(is_it)
-        };
-        let forces_names = timeline.world().config().switches.on(Switch::SyncDirectory);
-        let commands = recording.commands.iter();
-        let mut losses = commands.filter(|it| match &*it.command {
-            Command::Purge { .. } => true,
-            Command::Crash { .. } | Command::PowerLoss { .. } if !forces_names => {
-                let steps = timeline.steps(it.at_step..it.at_step + 1);
-                steps.iter().any(loses_name)
-            }
-            command => command.class().damage() == Some(DamageKind::Deleted),
-        });
-        named.or_else(|| draws_files.then(|| losses.next()?.command.server())?)
     }
 
     /// Returns the writes that chapters highlight with their `show` setting. A write is highlighted during the steps that lead to

@@ -12,7 +12,7 @@ use zablab_sim::world::Host;
 use zablab_store::base::{Order, ServerId};
 use zablab_store::model::Zxid;
 use zablab_store::storage::{
-    Content, Disk, FileName, LastLog, Packing, ReadFiles, SnapshotReader, scan, snapshot,
+    Content, FileName, Packing, ReadFiles, SnapshotReader, scan, snapshot,
 };
 use zablab_store::tree::DataTree;
 
@@ -59,11 +59,9 @@ pub(crate) enum SnapshotState {
 pub(crate) struct FileCache(LiteMap<(ServerId, FileName), (Content, Decoded)>);
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Decoded {
+struct Decoded {
     tree: Option<DataTree>,
-    /// For a log, the zxids of its first and last readable record.
-    pub(crate) records: Option<(Zxid, Zxid)>,
-    pub(crate) is_corrupt: bool,
+    is_corrupt: bool,
     digest_at: Option<Zxid>,
 }
 
@@ -145,7 +143,7 @@ impl FileCache {
         })
     }
 
-    pub(crate) fn decoded(
+    fn decoded(
         &mut self,
         (server, name): (ServerId, &FileName),
         content: &Content,
@@ -159,13 +157,10 @@ impl FileCache {
     }
 }
 
-/// Decodes a log or snapshot. For an incomplete snapshot, the znodes written so far are kept.
+/// Decodes a snapshot. For an incomplete one, the znodes written so far are kept.
 fn decode(name: &FileName, content: &Content, config: &Config) -> Decoded {
     if content.stored_bytes() > BYTES_MAX {
         return Decoded::default();
-    }
-    if name.starts_with("log.") {
-        return decode_log(name, content);
     }
     let rules = config.recover_options().read_rules();
     let Ok(mut reader) = SnapshotReader::open(name.clone(), content.clone(), rules) else {
@@ -178,21 +173,7 @@ fn decode(name: &FileName, content: &Content, config: &Config) -> Decoded {
     let loaded = reader.finish();
     Decoded {
         tree: Some(loaded.database.tree),
-        records: None,
         is_corrupt,
         digest_at: loaded.digest.map(|(zxid, _)| zxid),
     }
-}
-
-fn decode_log(name: &FileName, content: &Content) -> Decoded {
-    let alone = Disk::holding([(name.clone(), content.clone())]);
-    let mut decoded = Decoded::default();
-    for found in scan::records(&alone, Zxid::ZERO, LastLog::MayBeTorn) {
-        let Ok(zxid) = found.map(|it| it.record.zxid()) else {
-            decoded.is_corrupt = true;
-            break;
-        };
-        decoded.records = Some((decoded.records.map_or(zxid, |(first, _)| first), zxid));
-    }
-    decoded
 }

@@ -1,14 +1,12 @@
 //! Turns each shape of the stage into SVG that fills a given bounding box. It does not read the simulation's state.
 
 mod client_view;
-mod copy;
 pub(crate) mod icon;
 mod machine;
 mod record;
 mod storage;
 
 pub(crate) use client_view::{Trail, ZnodeCard};
-pub(crate) use copy::{CopyBox, CopyLook};
 pub(crate) use icon::StageIcon;
 pub(crate) use machine::ServerToken;
 pub(crate) use record::RecordBox;
@@ -64,12 +62,9 @@ pub(crate) enum Shape {
     Bracket,
     Entry(RecordBox),
     Snapshot(SnapshotShape),
-    /// A box with a title at the top. It is used for the backup vault, the external store and the list of files.
+    /// A box with a title at the top. It is used for the backup vault and the external store.
     Cabinet(Words),
     Card(TextBox),
-    /// The bytes of one field of a file, evenly spaced in a card of the given class.
-    Bytes(Vec<String>, Font, &'static str),
-    Copy(CopyBox),
     /// An arrow with the given colour class. It ignores its box.
     Arrow(Track, &'static str),
     /// A bracket that is as high as its box, and open towards the side on which the box extends.
@@ -275,9 +270,7 @@ impl Shape {
             Self::Snapshot(snapshot) => snapshot.draw(c, place, m),
             Self::Cabinet(name) => storage::cabinet(c, place, name, m),
             Self::Card(card) => card.draw(c, place, m),
-            Self::Bytes(cells, font, class) => storage::bytes(c, place, cells, *font, class),
-            Self::Copy(copy) => copy.draw(c, place, m),
-            Self::Arrow(track, hue) => copy::arrow(c, track, hue),
+            Self::Arrow(track, hue) => storage::arrow(c, track, level, hue),
             Self::Brace => c.line(
                 &[
                     top_right,

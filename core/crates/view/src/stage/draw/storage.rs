@@ -1,9 +1,9 @@
-//! Draws snapshots, and the boxes of the vault, the external store and a list of files.
+//! Draws snapshots, the boxes of the vault and the external store, and the arrows of copies.
 
 use super::{StageIcon, Words};
-use crate::stage::layout::geometry::{Area, area, point};
+use crate::stage::layout::geometry::{Area, Track, area, point};
 use crate::stage::layout::plan::Metrics;
-use crate::stage::layout::width::{Font, regular};
+use crate::stage::layout::width::regular;
 use crate::stage::svg::Canvas;
 use zablab_store::storage::FileName;
 
@@ -15,7 +15,7 @@ pub(crate) struct SnapshotShape {
     /// The fraction of the box's height that represents writes made while the snapshot was being taken. The snapshot may or
     /// may not contain those writes.
     pub(crate) fuzzy: f32,
-    /// The word written vertically in the box, or `None` if the snapshot's znodes are listed there instead.
+    /// The word written vertically in the box, or `None` if it has a title or an icon instead.
     pub(crate) word: Option<&'static str>,
 }
 
@@ -86,14 +86,27 @@ impl TextBox {
     }
 }
 
-pub(super) fn bytes(c: &mut Canvas, place: Area, cells: &[String], font: Font, class: &str) {
-    c.rect(place, 3.0, &format!("card {class}"));
-    let inner = place.inset(1.5, 0.0);
-    let step = inner.width / cells.len() as f32;
-    for (nth, cell) in cells.iter().enumerate() {
-        let x = inner.x + step * (nth as f32 + 0.5);
-        c.centered(point(x, inner.center().y), cell, font, "");
+/// Draws this fraction of an arrow. It gets its head on arrival.
+pub(super) fn arrow(c: &mut Canvas, track: &Track, level: f32, hue: &str) {
+    let pen = format!("pen {hue}");
+    if level < 1.0 {
+        let points = (0..=64_u8).map(|it| track.at(level * f32::from(it) / 64.0));
+        return c.line(&Vec::from_iter(points), &pen);
     }
+    let (mut points, heading) = (track.points(), track.heading());
+    let Some(tip) = points.pop() else { return };
+    let behind = |back: f32, aside: f32| {
+        point(
+            tip.x - heading.x * back - heading.y * aside,
+            tip.y - heading.y * back + heading.x * aside,
+        )
+    };
+    points.push(behind(3.0, 0.0));
+    c.line(&points, &pen);
+    c.line(
+        &[tip, behind(7.0, 4.0), behind(7.0, -4.0), tip],
+        &format!("fill-hue {hue}"),
+    );
 }
 
 /// Draws a box with a title at the top, such as the backup vault or the external store.

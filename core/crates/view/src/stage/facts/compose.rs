@@ -4,9 +4,7 @@
 use std::sync::Arc;
 
 use super::aftermath::Aftermath;
-use super::chain::{self, BackupUse, OpenChain};
 use super::flights;
-use super::listing;
 use super::people::Person;
 use super::replay::MoveFindings;
 use super::scene::{Activity, CaptionedSteps, Scene};
@@ -38,7 +36,6 @@ pub(crate) fn scenes(
     let mut scenes: Vec<Arc<Scene>> = Vec::new();
     let mut requests_at_start = Vec::new();
     let mut aftermath = Aftermath::default();
-    let mut uses = Vec::new();
     for (index, mut found) in found.into_iter().enumerate() {
         let it = index.checked_sub(1).map(|at| &moves[at]);
         let (kind, before) = (
@@ -136,17 +133,11 @@ pub(crate) fn scenes(
             },
             transfers: VaultTransfer::all(&found.told, &before.state.vault, &state.vault),
             rebuild: found.rebuild.take().map(|it| it.with_paths(&paths)),
-            chain: OpenChain::default(),
             restore: found
                 .restore
                 .clone()
                 .or(found.coming_restore.take())
                 .or(state.vault.restore.clone()),
-            listing: match story.lists_files_of {
-                Some(_) => listing::in_scene(&state, &before, story),
-                None => Vec::new(),
-            },
-            bytes: found.bytes.take().filter(|_| found.is_stop || index == 0),
             named,
             named_zxids: Vec::new(),
             client_side: None,
@@ -174,10 +165,8 @@ pub(crate) fn scenes(
         }
         aftermath.note(&mut scene, &found);
         scene.show_restored_trees(told);
-        uses.push(found.told.iter().find_map(BackupUse::of));
         scenes.push(Arc::new(scene));
     }
-    chain::open(&mut scenes, &uses, story);
     scenes
 }
 

@@ -1,16 +1,13 @@
 //! Replays a run to collect the data that the stage shows after each move. Positions and sizes are computed later, in `layout`.
 
 pub(crate) mod aftermath;
-pub(crate) mod bytes;
 pub(crate) mod cause;
-pub(crate) mod chain;
 pub(crate) mod client_side;
 pub(crate) mod compose;
 pub(crate) mod contents;
 pub(crate) mod delays;
 pub(crate) mod flights;
 pub(crate) mod lingering;
-pub(crate) mod listing;
 pub(crate) mod lock;
 pub(crate) mod members;
 pub(crate) mod people;

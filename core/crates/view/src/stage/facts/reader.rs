@@ -3,7 +3,6 @@
 
 use std::sync::Arc;
 
-use super::listing;
 use super::members::Lists;
 use super::state::{
     ClientFacts, DiskCondition, Quorums, RecordLook, Server, ServerWrite, SessionTimer, ShownRole,
@@ -49,8 +48,6 @@ pub(crate) struct StateBuilder<'a> {
     pub(crate) reads_disks: bool,
     /// The writes that the lesson is about. They stay in a server's list of records even when only a snapshot contains them.
     pub(crate) named: &'a [Arc<Record>],
-    /// The server whose files the picture lists by name, if any.
-    pub(crate) listed: Option<ServerId>,
 }
 
 impl StateBuilder<'_> {
@@ -127,10 +124,6 @@ impl StateBuilder<'_> {
             }),
             disk: (self.snapshots.as_mut().filter(|_| self.reads_disks))
                 .map(|it| Arc::new(DiskFacts::of(host, config, self.logs, it))),
-            listing: match self.snapshots.as_mut().filter(|_| self.listed == Some(id)) {
-                Some(cache) => listing::of(host, config, cache),
-                None => Vec::new(),
-            },
             refusal: match &host.down {
                 Some(DownReason::Halted(why)) if role == ShownRole::Refuses => Some(why.clone()),
                 _ => None,

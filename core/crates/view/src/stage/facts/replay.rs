@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 use litemap::LiteMap;
 
-use super::bytes::RecordBytes;
 use super::delays::{Delays, WaitingLine};
 use super::flights::{Flights, InFlight};
 use super::reader::{self, StateBuilder};
@@ -21,7 +20,7 @@ use crate::facts::incidents::is_stale_reply;
 use crate::facts::servers::files::FileCache;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::writes::{Notes, Writes};
-use crate::stage::story::{StageLayout, Story, StoryChapter};
+use crate::stage::story::{StageLayout, Story};
 use crate::telling::moves::{Move, MoveKind, MovePosition, RestorePart, acts, recovery};
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::Decision;
@@ -67,7 +66,6 @@ pub(crate) struct MoveFindings {
     /// The restore whose replay the move shows. The state does not have it yet.
     pub(crate) coming_restore: Option<Restore>,
     pub(crate) rebuild: Option<Rebuild>,
-    pub(crate) bytes: Option<Arc<RecordBytes>>,
     /// The length of the outage (the time without a successful write) around the run's last restore. `None` until it is over.
     pub(crate) outage: Option<Duration>,
 }
@@ -82,9 +80,6 @@ pub(crate) struct StageReplay<'a> {
     named: Vec<Arc<Record>>,
     /// The most recently read state of the vault.
     pub(crate) vault: Arc<VaultFacts>,
-    listed: Option<ServerId>,
-    /// The chapters that ask for the bytes of a record.
-    close_ups: Vec<StoryChapter>,
     /// The most recently read state of each server.
     last: LiteMap<ServerId, Arc<Server>>,
     /// The ids of the messages so far that carry a stale answer.
@@ -94,11 +89,6 @@ pub(crate) struct StageReplay<'a> {
 
 impl<'a> StageReplay<'a> {
     pub(crate) fn new(timeline: &'a Timeline, notes: &'a Notes, story: &Story) -> Self {
-        let is_bytes = |word: &String| word.eq_ignore_ascii_case(Story::BYTES);
-        let asking = story
-            .chapters
-            .iter()
-            .filter(|it| it.pointed.iter().any(is_bytes));
         let reads_disks = story.layouts.has(StageLayout::Storage(None));
         Self {
             timeline,
@@ -109,8 +99,6 @@ impl<'a> StageReplay<'a> {
                 .then(FileCache::default),
             named: story.records(timeline),
             vault: Arc::default(),
-            listed: story.lists_files_of,
-            close_ups: asking.cloned().collect(),
             last: LiteMap::new(),
             stale_replies: Vec::new(),
             traffic: Traffic::default(),
@@ -160,11 +148,6 @@ impl<'a> StageReplay<'a> {
                 if let (0, Some(state)) = (index, &mut found[index].whole) {
                     state.vault.keep_deleted(&earlier_vault, false);
                 }
-                let chapters = self.close_ups.iter().filter(|it| it.steps == walk.at());
-                found[index].bytes = chapters
-                    .flat_map(|it| &it.pointed)
-                    .find_map(|it| RecordBytes::named(it, walk.world()))
-                    .map(Arc::new);
                 let over = outage.filter(|(end, _)| *end <= walk.world().now());
                 found[index].outage = over.map(|(_, length)| length);
             }
@@ -335,7 +318,6 @@ impl<'a> StageReplay<'a> {
             snapshots: self.snapshots.as_mut(),
             reads_disks: self.reads_disks,
             named: &self.named,
-            listed: self.listed,
         }
     }
 

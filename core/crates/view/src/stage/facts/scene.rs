@@ -2,12 +2,9 @@
 
 use std::sync::Arc;
 
-use super::bytes::RecordBytes;
-use super::chain::OpenChain;
 use super::client_side::ClientScene;
 use super::delays::WaitingLine;
 use super::flights::InFlight;
-use super::listing::ListedFile;
 use super::members::Lists;
 use super::people::Person;
 use super::restore::{Rebuild, Restore, RestoreKind};
@@ -21,7 +18,6 @@ use crate::facts::decisions;
 use crate::facts::servers::ranges::ZxidRanges;
 use crate::facts::votes::VoteComparison;
 use crate::facts::writes::WriteId;
-use crate::stage::story::Overlay;
 use crate::telling::moves::{self, MoveKind, RecoveryPart};
 use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::zab::election::Vote;
@@ -68,12 +64,7 @@ pub struct Scene {
     /// The znodes to show, most relevant first.
     pub(crate) paths: Vec<Arc<str>>,
     pub(crate) slots: ZnodeSlots,
-    /// The files of the server whose disk the lesson lists, including those deleted since playback last stopped.
-    pub(crate) listing: Vec<ListedFile>,
-    /// The record whose bytes a chapter shows in place of the servers.
-    pub(crate) bytes: Option<Arc<RecordBytes>>,
     pub(crate) transfers: Vec<VaultTransfer>,
-    pub(crate) chain: OpenChain,
     pub(crate) rebuild: Option<Rebuild>,
     /// A restore that is in progress. A finished restore stays here until playback has stopped at a scene that has a leader.
     pub(crate) restore: Option<Restore>,
@@ -179,11 +170,6 @@ impl Scene {
                     .unwrap_or_default()
             }
         }
-    }
-
-    /// A question that hides the data hides its bytes too.
-    pub(crate) fn shown_bytes(&self, overlay: &Overlay) -> Option<&RecordBytes> {
-        self.bytes.as_deref().filter(|_| !overlay.is_quiet)
     }
 
     /// Whether a delay holds this message up, or did so until the move lost it.

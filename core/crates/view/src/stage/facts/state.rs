@@ -6,7 +6,6 @@
 
 use std::sync::Arc;
 
-use super::listing::ListedFile;
 use super::members::Lists;
 use super::vault::VaultFacts;
 use crate::facts::servers::disk::DiskFacts;
@@ -87,8 +86,6 @@ pub struct Server {
     pub(crate) files: DiskFiles,
     /// `None` if no part of the run is shown in the storage view.
     pub(crate) disk: Option<Arc<DiskFacts>>,
-    /// All files of the server if the lesson lists them, and otherwise empty.
-    pub(crate) listing: Vec<ListedFile>,
     /// The reason why the server refuses to start, if it does.
     pub(crate) refusal: Option<HaltReason>,
     /// The paths that are watched on this server, each with the watching client.

@@ -29,8 +29,6 @@ const VALUES: f32 = 128.0;
 const OPENED: f32 = 0.58;
 /// The minimum width to which a column is squeezed to make room for another.
 const SQUEEZED: f32 = 19.0;
-/// The width that the other columns keep beside the source of a backup.
-const BESIDE_SOURCE: f32 = 48.0;
 
 /// The horizontal positions of servers and clients.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -91,7 +89,7 @@ pub(crate) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
             }
             () if sample == Some(server.id) => Some((server.id, Want::Values)),
             () if server.ballot.is_some() => None,
-            () if it.counts.is_empty() && (scene.chain.is_subject || sample.is_some()) => None,
+            () if it.counts.is_empty() && sample.is_some() => None,
             () if (scene.is_stop || scene.is_first)
                 && it.counts.is_empty()
                 && outline.order.len() > 3 =>
@@ -124,13 +122,12 @@ fn sample(scene: &Scene, outline: &Outline) -> Option<ServerId> {
         .find(is_shown)
         .or(outline.order.first())
         .copied()
-        .filter(|_| outline.has_vault && !scene.chain.is_subject && is_of_data && agree)
+        .filter(|_| outline.has_vault && is_of_data && agree)
 }
 
-/// The server whose column is widened to show its file names and the content of its snapshot, if
-/// any. That is the only one whose snapshot the lesson points at, or else the source of a backup.
-/// Failing that, it must be the only one that works on its files, or that refuses to start, or that
-/// has an unusual snapshot, in this order.
+/// The server whose column is widened to show its file names and the title of its snapshot, if
+/// any. It must be the only one whose snapshot the lesson points at, or that works on its files, or
+/// that refuses to start, or that has an unusual snapshot, in this order.
 pub(crate) fn opened(scene: &Scene, outline: &Outline) -> Option<ServerId> {
     let only = |matters: &dyn Fn(&Server, &Activity) -> bool| {
         let mut all = scene.servers().filter(|(server, it)| matters(server, it));
@@ -151,7 +148,6 @@ pub(crate) fn opened(scene: &Scene, outline: &Outline) -> Option<ServerId> {
         (scene.is_stop || scene.is_first) && words.any(|it| it.starts_with(&snapshot))
     };
     only(&|server, _| is_pointed_at(server))
-        .or(scene.chain.source)
         .or_else(|| only(&|server, it| it.disk_work.is_some() || server.files.writing().is_some()))
         .or_else(|| {
             only(&|server, _| {
@@ -225,10 +221,6 @@ impl StageColumns {
                 Want::Count | Want::NextCount => for_count,
                 Want::Values => VALUES,
                 Want::Ballots => BALLOTS * m.either(1.4, 1.0),
-                // The source of a backup must leave the other logs readable.
-                Want::Files if scene.chain.source == Some(id) && count > 1 => {
-                    (room - others * BESIDE_SOURCE).min(room * 0.55)
-                }
                 Want::Files => (room - others * m.either(120.0, 44.0))
                     .min(room * if count > 1 { OPENED } else { 1.0 })
                     .min(m.either(620.0, 400.0)),

@@ -1,14 +1,12 @@
 //! Divides the height of a picture between the network, the memories and the logs.
 
 use super::geometry::within;
-use super::needs::{Needs, VAULT_ROWS};
+use super::needs::Needs;
 use super::outline::Outline;
 use super::plan::Metrics;
 
 /// How far the memory box may shrink below its minimum height, to make room for member lists, sites or a gap in a log.
 const MEMORY_FOR_LISTS: f32 = 12.0;
-/// The extra height with which the lowest row lets a snapshot list three znodes.
-const BASE_MAX: f32 = 43.0;
 
 /// The fixed places in the memory of a sandbox, from the top: the role, each znode, the title of
 /// a tally, its slots, and the records that are not fsynced.
@@ -24,7 +22,6 @@ pub(super) struct Heights {
     pub(super) memory: f32,
     pub(super) rows: usize,
     pub(super) row: f32,
-    pub(super) base: f32,
     /// How much more height the least picture needs.
     pub(super) lacking: f32,
     pub(super) znode_rows: Option<usize>,
@@ -37,7 +34,6 @@ enum Growth {
     /// Moves the wires this much further apart.
     Wires(f32),
     Row,
-    Base,
     Znode,
 }
 
@@ -70,23 +66,12 @@ impl Heights {
         if lanes > 1 && free(lanes + own_lane) < memory + rows as f32 * (m.row.0 + 10.0) {
             own_lane = 0;
         }
-        let prefers_rows =
-            parts.vault_rows > 0 || outline.has_vault && !outline.story.focus.elections;
-        if prefers_rows && free(lanes + own_lane) < memory + rows as f32 * m.row.0 + BASE_MAX {
+        let prefers_rows = outline.has_vault && !outline.story.focus.elections;
+        if prefers_rows && free(lanes + own_lane) < memory + rows as f32 * m.row.0 {
             (lanes, own_lane) = (lanes.min(1), 0);
-        }
-        // A list of files is as high as the disks, so it needs their rows at full height.
-        if outline.listed.is_some()
-            && !outline.has_exchanges
-            && free(lanes + own_lane) < m.memory.1 + rows as f32 * m.row.1
-        {
-            lanes = lanes.min(1);
         }
         while free(lanes + own_lane) < memory + rows as f32 * m.row.0 {
             match () {
-                () if parts.vault_rows > 0 && rows <= VAULT_ROWS + 1 && memory > least_memory => {
-                    memory = least_memory
-                }
                 () if rows > 4 => rows -= 1,
                 () if lanes + own_lane > 2 => own_lane = 0,
                 () if lanes > 1 && !(outline.has_exchanges && rows <= 3) => {
@@ -109,11 +94,6 @@ impl Heights {
         }
         let free = free(lanes + own_lane);
         let lacking = memory + rows as f32 * m.row.0 - free;
-        let base = match outline.has_saved_tree {
-            true => within(memory - m.memory.0 - lacking, 0.0, BASE_MAX),
-            false => 0.0,
-        };
-        let free = free - base;
         let row = within((free - m.memory.1 * 0.9) / rows as f32, m.row.0, m.row.1);
         let memory = (free - row * rows as f32).min(m.memory.1);
         Self {
@@ -121,7 +101,6 @@ impl Heights {
             memory,
             rows,
             row,
-            base,
             lacking,
             znode_rows: None,
         }
@@ -129,7 +108,7 @@ impl Heights {
 
     /// Nobody knows what a sandbox will show, so this does not depend on its writes or elections.
     pub(super) fn of_sandbox(height: f32, outline: &Outline, m: &Metrics) -> Self {
-        use Growth::{Base, Row, Title, Wires, Znode};
+        use Growth::{Row, Title, Wires, Znode};
         let gaps = outline.order.len().min(6) as f32;
         let mut own = Self {
             network: m.lane + gaps * 2.0,
@@ -140,28 +119,27 @@ impl Heights {
         };
         own.lacking = own.network + own.memory + 2.0 * own.row - height;
         let (mut free, mut znodes) = (-own.lacking, 1);
-        let first = match outline.has_backups {
-            true => [Row, Row, Title, Wires(4.0), Base],
-            false => [Title, Row, Wires(7.0), Row, Znode],
+        let first: &[Growth] = match outline.has_backups {
+            true => &[Row, Row, Title, Wires(4.0)],
+            false => &[Title, Row, Wires(7.0), Row, Znode],
         };
         for growth in first
-            .into_iter()
+            .iter()
+            .copied()
             .chain([Wires(3.0), Znode, Row, Wires(5.0), Znode, Row])
         {
             let cost = match growth {
                 Title => TITLE,
                 Wires(more) => within(free, 0.0, more * gaps),
                 Row if own.rows < outline.rows => own.row,
-                Base if outline.has_saved_tree => within(free, 0.0, BASE_MAX),
                 Znode => ZNODE,
-                Row | Base => continue,
+                Row => continue,
             };
             match growth {
                 _ if cost > free => continue,
                 Title => own.memory += cost,
                 Wires(_) => own.network += cost,
                 Row => own.rows += 1,
-                Base => own.base = cost,
                 Znode => (own.memory, znodes) = (own.memory + cost, znodes + 1),
             }
             free -= cost;

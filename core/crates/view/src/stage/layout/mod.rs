@@ -10,7 +10,5 @@ pub(crate) mod plan;
 pub(crate) mod routes;
 pub(crate) mod rows;
 pub(crate) mod seats;
-pub(crate) mod vault;
-pub(crate) mod vault_rows;
 pub(crate) mod width;
 pub(crate) mod wrap;

@@ -8,7 +8,7 @@
 //! | area below the disks | shows a restore, a bracket or a broken guarantee; it then goes last |
 //! | links and messages | names a message in `show`, stops while a PROPOSAL, ACK or COMMIT travels or is lost, or has a cut link without a zigzag |
 //! | clients above the servers | names a client in `show`, or belongs to a lesson about a read or an expiring session |
-//! | content of the memory | shows no backup and mentions a znode, or shows votes, a count or a silent session |
+//! | content of the memory | mentions a znode, or shows votes, a count or a silent session |
 //!
 //! Disks, member lists, sites and the box on the right always stay. So do links, clients and trees where the reader can act on the
 //! stage. The lowest box has one line of znodes and up to three log rows, so a highlighted write may share its row with others.
@@ -35,28 +35,6 @@ pub(crate) struct Needs {
     pub(crate) legend: bool,
     pub(crate) memory: InMemory,
     pub(crate) rows: usize,
-    /// If the chapter is about the vault, the log rows for which the optional parts are dropped.
-    pub(crate) vault_rows: usize,
-    /// Unlike the other needs, this one changes from move to move. It affects only widths.
-    pub(crate) vault: VaultRole,
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum VaultRole {
-    #[default]
-    Empty,
-    Bystander,
-    Subject,
-}
-
-impl VaultRole {
-    pub(crate) fn of(scene: &Scene) -> Self {
-        match scene.chain.focus {
-            None => Self::Empty,
-            Some(_) if scene.chain.is_subject => Self::Subject,
-            Some(_) => Self::Bystander,
-        }
-    }
 }
 
 /// What a memory box must have room for, from the lowest to the highest.
@@ -85,9 +63,6 @@ impl Needs {
                     false => InMemory::Line,
                 };
             }
-            if way.iter().any(|it| it.chain.is_subject) {
-                needs.vault_rows = outline.rows.min(VAULT_ROWS);
-            }
             chapters.push((end.steps, needs));
         }
         chapters
@@ -113,11 +88,7 @@ impl Needs {
                     || outline.has_expiry && server.sessions.iter().any(|it| it.is_silent)
             });
         // The panel at the right edge is as high as the servers.
-        let has_long_panel = scene.chained().count().max(scene.listing.len()) > 2;
-        let is_of_records = !outline.has_store
-            && scene.chain.is_subject
-            && (scene.is_first || scene.chained().any(|it| is_shown(&it.name)))
-            && scene.restore.is_none();
+        let has_long_panel = scene.state.vault.backups.len() > 2;
         let needs_third_row = has_long_panel || Rows::of(scene, outline, 2).hides_difference;
         Self {
             wires: !cuts.is_empty() || messages.clone().next().is_some(),
@@ -132,10 +103,7 @@ impl Needs {
                 || story.has_brackets
                 || BreachCause::shown(&outline.causes, scene.steps).is_some(),
             legend: false,
-            vault_rows: 0,
-            vault: VaultRole::Empty,
             memory: match outline.has_panel() || has_line && !story.is_bare {
-                _ if is_of_records => InMemory::Role,
                 true => InMemory::Line,
                 false => InMemory::Role,
             },
@@ -151,8 +119,6 @@ impl Needs {
             legend: self.legend || other.legend,
             memory: self.memory.max(other.memory),
             rows: self.rows.max(other.rows),
-            vault_rows: self.vault_rows.max(other.vault_rows),
-            vault: self.vault.max(other.vault),
         }
     }
 
@@ -186,5 +152,3 @@ impl Needs {
 
 /// The number of optional parts.
 pub(crate) const OPTIONAL: usize = 5;
-/// Enough rows for a full backup, and for a restore point with a record on either side.
-pub(crate) const VAULT_ROWS: usize = 4;

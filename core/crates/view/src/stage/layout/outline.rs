@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use super::columns::opened;
-use super::needs::{Needs, VaultRole};
+use super::needs::Needs;
 use super::rows::{ROWS_MAX, Rows};
 use super::seats::edges_suit;
 use crate::Lang;
@@ -64,7 +64,7 @@ pub(crate) struct Outline {
     pub(crate) has_exchanges: bool,
     pub(crate) has_snapshots: bool,
     pub(crate) has_epochs: bool,
-    /// Whether the newest epoch stands out, and a hole in the vault says what is missing.
+    /// Whether the newest epoch stands out.
     pub(crate) has_hints: bool,
     /// The number of steps before the first move.
     pub(crate) start: u64,
@@ -75,14 +75,7 @@ pub(crate) struct Outline {
     pub(crate) has_files: bool,
     pub(crate) has_vault: bool,
     pub(crate) has_backups: bool,
-    /// Whether a snapshot in the vault has znodes to list.
-    pub(crate) has_saved_tree: bool,
-    pub(crate) has_partitions: bool,
     pub(crate) has_store: bool,
-    /// The server whose files are listed, and the largest number of files in any scene.
-    pub(crate) listed: Option<(ServerId, usize)>,
-    /// The most fields of any record whose bytes are shown.
-    pub(crate) record_fields: usize,
     /// Whether a leader expires a session.
     pub(crate) has_expiry: bool,
     pub(crate) causes: Vec<BreachCause>,
@@ -154,16 +147,7 @@ impl Outline {
         let recovers = activities().any(|it| it.disk_work == Some(DiskActivity::EndsRecovery));
         let has_backups = states().any(|it| !it.vault.backups.is_empty());
         let has_vault = is_sandbox || has_backups;
-        let has_saved_tree = scenes
-            .iter()
-            .flat_map(|it| it.chained().next())
-            .any(|it| it.contents.snapshot_end > Zxid::ZERO);
-        let moves_snapshot = scenes
-            .iter()
-            .any(|it| it.chain.source.is_some() || it.rebuild.is_some());
         let has_store = states().any(|it| it.store.is_some());
-        let files = scenes.iter().map(|it| it.listing.len()).max();
-        let files = files.filter(|it| *it > 0 && !has_vault && !has_store);
         let mut causes = BreachCause::all(timeline);
         causes.retain(|it| !story.is_bare && it.steps <= span.end);
         let mut outline = Self {
@@ -197,12 +181,14 @@ impl Outline {
             lanes: order.len().div_ceil(2).clamp(1, 3),
             has_snapshots: is_sandbox
                 || story.shows_snapshots
-                || (has_saved_tree || moves_snapshot) && !story.is_bare
+                || has_backups && !story.is_bare
                 || recovers
                 || commands.any(is_of_snapshots)
                 || servers().any(|it| it.rests_on_snapshot()),
             has_epochs: is_sandbox
                 || story.shows_epochs
+                || (story.chapters.iter().flat_map(|it| &it.pointed))
+                    .any(|it| it.to_ascii_lowercase().ends_with("epoch") && it.contains('/'))
                 || !story.is_bare
                     && story.focus.catch_ups
                     && sends()
@@ -221,13 +207,8 @@ impl Outline {
             has_comparisons: activities().any(|it| it.comparison.is_some()),
             has_disk_faults: servers().any(|it| it.disk_fault.is_some()),
             has_files: false,
-            has_saved_tree,
-            has_partitions: parted.is_some(),
             has_vault,
             has_store,
-            listed: story.lists_files_of.zip(files),
-            record_fields: (scenes.iter().flat_map(|it| &it.bytes))
-                .fold(0, |most, it| most.max(it.fields.len())),
             has_expiry: activities().any(|it| !it.expires.is_empty()),
             has_backups,
             needs_clients_above: false,
@@ -241,9 +222,7 @@ impl Outline {
         outline
             .only_epoch
             .take_if(|_| outline.has_epochs || activities().any(|it| it.raised_from.is_some()));
-        outline.has_files = scenes
-            .iter()
-            .any(|it| it.chain.source.is_none() && opened(it, &outline).is_some());
+        outline.has_files = scenes.iter().any(|it| opened(it, &outline).is_some());
         let suit = |are_swapped| {
             scenes
                 .iter()
@@ -281,17 +260,14 @@ impl Outline {
         outline
     }
 
-    /// Whether the vault, the external store or a list of files stands at the right edge.
+    /// Whether the vault or the external store stands at the right edge.
     pub(crate) const fn has_panel(&self) -> bool {
-        self.has_vault || self.has_store || self.listed.is_some()
+        self.has_vault || self.has_store
     }
 
     pub(crate) fn needs_of(&self, scene: &Scene) -> Needs {
         let chapter = self.chapters.iter().find(|(end, _)| scene.steps <= *end);
-        Needs {
-            vault: VaultRole::of(scene),
-            ..chapter.map(|(_, needs)| *needs).unwrap_or_default()
-        }
+        chapter.map(|(_, needs)| *needs).unwrap_or_default()
     }
 
     /// The number of the stop to which a scene leads, and the step of that stop.
@@ -307,7 +283,7 @@ impl Outline {
         let is_chapter = story.chapters_at(steps).next().is_some();
         let names =
             !story.mentioned_at(steps).is_empty() || story.pointed_at(steps).next().is_some();
-        (is_chapter && names && !story.is_bare && end.bytes.is_none()).then_some(end)
+        (is_chapter && names && !story.is_bare).then_some(end)
     }
 
     /// The index in `sites` of the site in which a machine stands.
@@ -344,9 +320,6 @@ impl Outline {
         self.has_vault |= other.has_vault;
         self.has_backups |= other.has_backups;
         self.needs_clients_above |= other.needs_clients_above;
-        self.has_saved_tree |= other.has_saved_tree;
-        let has_room = !self.has_vault && !self.has_store;
-        self.listed = self.listed.max(other.listed).filter(|_| has_room);
         self.has_far_clients |= other.has_far_clients;
         for ((_, own), (_, other)) in self.chapters.iter_mut().zip(&other.chapters) {
             *own = own.and(*other);

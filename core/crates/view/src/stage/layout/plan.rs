@@ -27,7 +27,6 @@ use super::geometry::{Area, area, within};
 use super::heights::Heights;
 use super::needs::{InMemory, Needs, OPTIONAL};
 use super::outline::Outline;
-use super::vault;
 use zablab_store::base::Lang;
 
 /// The sizes of one design.
@@ -131,8 +130,8 @@ pub(crate) struct StagePlan {
     /// The margins left and right of the servers.
     pub(crate) left: f32,
     pub(crate) right: f32,
-    /// The width of the panel at the right edge that shows the backup vault, the external store or a list of files. It is zero if
-    /// there is no such panel.
+    /// The width of the panel at the right edge that shows the backup vault or the external store. It
+    /// is zero if there is no such panel.
     pub(crate) side: f32,
     /// The height above the servers that the [tracks](super::routes) of all wires share. Without
     /// it, no links or messages are drawn.
@@ -143,9 +142,7 @@ pub(crate) struct StagePlan {
     pub(crate) client_tracks: usize,
     pub(crate) rows: usize,
     pub(crate) row: f32,
-    /// How much higher than the others the lowest row is.
-    base: f32,
-    /// Whether there is a line below the logs, for epochs, file names and the vault's tabs.
+    /// Whether there is a line below the logs, for epochs and file names.
     pub(crate) has_disk_line: bool,
     pub(crate) memory_top: f32,
     pub(crate) disk_top: f32,
@@ -188,7 +185,7 @@ impl StagePlan {
     ) -> Self {
         let height = whole_height - reserved;
         let (design, drawn) = match () {
-            // The roomy design has no room for the records of a vault.
+            // The roomy design has no room for a vault beside the values on the disks.
             () if width >= 1_000.0 && height >= 540.0 && outline.has_vault => {
                 (TIGHT, (696.0, 316.0))
             }
@@ -213,8 +210,6 @@ impl StagePlan {
         };
         let all = Needs {
             rows: outline.least_rows,
-            vault_rows: needs.vault_rows,
-            vault: needs.vault,
             ..Needs::default()
         }
         .with_optional(0);
@@ -231,13 +226,6 @@ impl StagePlan {
             {
                 break;
             }
-            if plan.znode_rows.is_none()
-                && plan.rows < needs.vault_rows
-                && height < drawn.1 * ZOOM_MIN
-                && zoom <= 1.0
-            {
-                break;
-            }
             // Slightly smaller text is better than a sandbox with too few rows in its logs.
             if plan.znode_rows.is_some()
                 && plan.rows < 3 + usize::from(outline.has_backups)
@@ -250,14 +238,6 @@ impl StagePlan {
                 return plan;
             }
             zoom = shrunk(zoom, lacking);
-        }
-        // A chapter about the vault gives up optional parts before it gives up rows.
-        for rows in (needs.rows + 1..=needs.vault_rows).rev() {
-            let parts = (0..=OPTIONAL).map(|it| Needs { rows, ..needs }.with_optional(it));
-            let mut plans = parts.map(|parts| at(COMPACT, parts, least));
-            if let Some((plan, _)) = plans.find(|(_, lacking)| *lacking <= 0.0) {
-                return plan;
-            }
         }
         let (mut zoom, mut dropped) = (least, 0);
         loop {
@@ -323,12 +303,11 @@ impl StagePlan {
                 true => 0.0,
                 false => m.wing - 4.0,
             },
+            true if width < 500.0 && outline.has_backups => 104.0,
             true if width < 500.0 => 88.0,
-            true if width >= 800.0 && outline.has_vault => 160.0,
+            true if width >= 800.0 && outline.has_vault => 176.0,
             true => m.either(204.0, 126.0),
-            false if outline.listed.is_none() => 0.0,
-            false if width < 500.0 => 108.0,
-            false => m.either(290.0, 140.0),
+            false => 0.0,
         };
         let wings = outline.clients.len() as f32;
         let column = if width < 500.0 {
@@ -339,7 +318,6 @@ impl StagePlan {
         let has_right = outline.clients.iter().any(|(_, is_right)| *is_right);
         // A compact picture is too low for a client above the panel at the right edge.
         let fit_beside = !(is_upright || is_compact && has_right && side > 0.0)
-            && (parts.vault_rows == 0 || width >= 500.0)
             && wings <= 2.0
             && !outline.needs_clients_above
             && width - (m.wing * wings).max(m.wing + side) >= servers * column;
@@ -348,7 +326,7 @@ impl StagePlan {
         let has_right = has_right && stand_beside;
         let left = match () {
             () if stand_beside => m.wing,
-            () if (is_compact || parts.vault_rows > 0 || is_sandbox) && width < 500.0 => 6.0,
+            () if (is_compact || outline.has_backups || is_sandbox) && width < 500.0 => 6.0,
             () if is_upright || width < 500.0 => 18.0,
             () => m.wing * 0.8,
         };
@@ -358,19 +336,9 @@ impl StagePlan {
         } else {
             m.either(12.0, 4.0)
         };
-        let side = match outline.has_vault {
-            true => {
-                // The store stands above the vault, beside a client.
-                let closed = side
-                    + if outline.has_store && has_right {
-                        m.wing
-                    } else {
-                        0.0
-                    };
-                vault::width(parts.vault, outline, (width, left), &m)
-                    .unwrap_or(0.0)
-                    .max(closed)
-            }
+        // The store stands above the vault, beside a client.
+        let side = match outline.has_vault && outline.has_store && has_right {
+            true => side + m.wing,
             false => side,
         };
         let right = if has_right { m.wing } else { edge };
@@ -390,7 +358,7 @@ impl StagePlan {
         });
         let has_disk_line = outline.has_epochs
             || outline.has_files
-            || outline.has_backups && (!is_compact || parts.vault_rows > 0);
+            || outline.has_backups && (!is_compact || parts.footer);
         let epochs = if has_disk_line {
             m.small + m.either(10.0, 5.0)
         } else {
@@ -443,13 +411,12 @@ impl StagePlan {
             memory,
             rows,
             row,
-            base,
             lacking,
             znode_rows,
         } = heights;
-        let spare = (height - fixed - network - memory - base - row * rows as f32) / 2.0;
+        let spare = (height - fixed - network - memory - row * rows as f32) / 2.0;
         let memory_top = spare + above + network;
-        let log_bottom = memory_top + memory + neck + base + row * rows as f32;
+        let log_bottom = memory_top + memory + neck + row * rows as f32;
         let disk_bottom = log_bottom + epochs + m.pad * 0.3;
         let plan = Self {
             metrics: m,
@@ -476,7 +443,6 @@ impl StagePlan {
             client_tracks: usize::from(wants_client_lane) * outline.clients.len().min(4),
             rows,
             row,
-            base,
             has_disk_line,
             memory_top,
             disk_top: memory_top + memory,
@@ -493,8 +459,8 @@ impl StagePlan {
         self.left < 20.0
     }
 
-    /// The x coordinate of the center of the panel at the right edge, which shows the backup vault, the external store or a
-    /// list of files.
+    /// The x coordinate of the center of the panel at the right edge, which shows the backup
+    /// vault or the external store.
     pub(crate) fn side_middle(&self) -> f32 {
         self.width - self.side / 2.0 - 1.0
     }
@@ -602,7 +568,7 @@ impl StagePlan {
 
     /// The y that this many rows reach, counted from the bottom.
     pub(crate) fn level(&self, rows: f32) -> f32 {
-        self.log_bottom - self.row * rows - self.base * rows.min(1.0)
+        self.log_bottom - self.row * rows
     }
 
     /// The place of a box that fills the rows from `first` to `last` in a column.

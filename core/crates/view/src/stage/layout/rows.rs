@@ -12,7 +12,6 @@
 //! drawn taller.
 
 use super::outline::Outline;
-use super::vault_rows;
 use crate::facts::servers::ranges::ZxidRanges;
 use crate::stage::facts::scene::Scene;
 use crate::stage::facts::state::{RecordLook, Server, ServerWrite};
@@ -35,6 +34,8 @@ const NEW_SESSION: u32 = 15;
 const ONLY_LOGGED: u32 = 4;
 /// The extra cost of merging two rows if their records are not on the same set of servers.
 const BOUNDARY: u32 = 80;
+/// The cost of merging across a restore point, whose line must not run through a row.
+const RESTORE_POINT: u32 = 600;
 
 /// The rows of one scene, from the bottom.
 #[derive(Clone, Debug)]
@@ -42,8 +43,6 @@ pub(crate) struct Rows {
     /// Every zxid that some server has, ascending, with its position in the log (height).
     heights: Vec<(Zxid, usize)>,
     rows: Vec<LayoutRow>,
-    /// Those of the zxids that belong to the open chain of backups.
-    chain: Vec<Zxid>,
     /// The row of each write that the lesson is about, or `None` if the write has no row.
     pub(crate) named: Vec<Option<usize>>,
     /// Whether some log lacks a write that the lesson is about, but has records before and after that write.
@@ -59,10 +58,10 @@ struct LayoutRow {
     weight: u32,
     /// Two bit sets of servers: those that have the row's lowest record, and those that have its highest record.
     holders: (u32, u32),
-    /// Whether this row holds the last write of a snapshot, or the last write that a restore keeps.
+    /// Whether this row holds the last write of a snapshot.
     ends_snapshot: bool,
-    /// What it costs the vault if this row is merged with the one above.
-    vault_cost: u32,
+    /// Whether it holds the last write that a restore keeps.
+    ends_restore: bool,
 }
 
 impl Rows {
@@ -71,11 +70,8 @@ impl Rows {
             .servers()
             .map(|(server, it)| scene.log(server, it))
             .collect();
-        let ends = vault_rows::row_ends(scene);
-        let chain: Vec<Zxid> = ends.iter().map(|(zxid, _)| *zxid).collect();
         let mut rows = Self {
-            heights: heights(scene, &logs, &chain, outline),
-            chain,
+            heights: heights(scene, &logs, outline),
             rows: Vec::new(),
             named: Vec::new(),
             has_gap: false,
@@ -91,15 +87,8 @@ impl Rows {
         for (place, ((server, _), log)) in scene.servers().zip(&logs).enumerate() {
             rows.weigh(scene, outline, (server, log), 1 << place);
         }
-        // Prefer to end a row at the restore point, so that the line that marks this point does not run through a merged
-        // row.
         if let Some(height) = (scene.restore.as_ref()).and_then(|it| rows.height_of(it.point)) {
-            rows.rows[height].ends_snapshot = true;
-        }
-        for (zxid, cost) in ends {
-            if let Some(height) = rows.height_of(zxid) {
-                rows.rows[height].vault_cost = cost;
-            }
+            rows.rows[height].ends_restore = true;
         }
         let named = rows.place_named(scene, outline);
         rows.has_gap = named.iter().flatten().any(|it| rows.is_skipped(*it));
@@ -115,26 +104,6 @@ impl Rows {
     /// The row of `zxid`. If no server has that zxid, the row of the newest earlier zxid that some server has.
     pub(crate) fn row_of(&self, zxid: Zxid) -> Option<usize> {
         Some(self.row_at(self.height_of(zxid)?))
-    }
-
-    /// The row that holds a zxid of the open chain of backups, even if no server has it.
-    pub(crate) fn row_in_chain(&self, zxid: Zxid) -> usize {
-        let known = self.heights.iter().map(|(it, _)| *it);
-        let mut next = known
-            .filter(|it| *it >= zxid && (it.epoch() == zxid.epoch() || self.chain.contains(it)));
-        next.next().and_then(|it| self.row_of(it)).unwrap_or(0)
-    }
-
-    /// The zxids of `ranges` in each row that has any, from the bottom.
-    pub(crate) fn split(&self, ranges: &ZxidRanges) -> Vec<(usize, ZxidRanges)> {
-        let mut rows: Vec<(usize, ZxidRanges)> = Vec::new();
-        for (row, range) in self.pieces(ranges) {
-            match rows.iter_mut().find(|(it, _)| *it == row) {
-                Some((_, zxids)) => zxids.add(range),
-                None => rows.push_mut((row, ZxidRanges::default())).1.add(range),
-            }
-        }
-        rows
     }
 
     /// The number of rows that the records up to `zxid` fill. If the last of these rows also has later records, it counts as
@@ -233,12 +202,7 @@ impl Rows {
                 look if look > RecordLook::InSnapshot => UNUSUAL,
                 _ if held.zxid <= outline.settled => {
                     ONLY_LOGGED
-                        * u32::from(
-                            outline.has_vault
-                                && !outline.has_saved_tree
-                                && !is_session
-                                && Some(held.zxid) > saved,
-                        )
+                        * u32::from(outline.has_vault && !is_session && Some(held.zxid) > saved)
                 }
                 _ if is_session => NEW_SESSION,
                 _ if scene.touched.contains(&held.zxid) => TOUCHED,
@@ -291,12 +255,12 @@ impl Rows {
                 + pair[0].weight.min(pair[1].weight) / 8
                 + BOUNDARY * u32::from(is_boundary)
                 + TOUCHED * u32::from(pair[0].ends_snapshot)
-                + pair[0].vault_cost
+                + RESTORE_POINT * u32::from(pair[0].ends_restore)
         };
         while let Some((cost, at)) = self.rows.windows(2).map(cost).zip(0..).min()
             && (cost == 0 || self.rows.len() > most)
         {
-            self.hides_difference |= cost - self.rows[at].vault_cost >= BOUNDARY;
+            self.hides_difference |= cost >= BOUNDARY;
             let (lower, upper) = (self.rows.remove(at), &mut self.rows[at]);
             upper.holders.0 = lower.holders.0;
             // A merged range gets a lower weight than a single record, so that it is merged again
@@ -317,20 +281,15 @@ impl LayoutRow {
             weight: 0,
             holders: (0, 0),
             ends_snapshot: false,
-            vault_cost: 0,
+            ends_restore: false,
         }
     }
 }
 
 /// Computes the log position (height) of each zxid. A record is placed above its predecessor in every log that has it, and above
-/// the earlier records of its epoch. It is also above the earlier records in the vault, or else it
-/// would look backed up beside one that the servers have abandoned.
-fn heights(
-    scene: &Scene,
-    logs: &[Vec<&ServerWrite>],
-    chain: &[Zxid],
-    outline: &Outline,
-) -> Vec<(Zxid, usize)> {
+/// the earlier records of its epoch. It is also above an earlier restore point, or else it would
+/// look restored.
+fn heights(scene: &Scene, logs: &[Vec<&ServerWrite>], outline: &Outline) -> Vec<(Zxid, usize)> {
     let mut links: Vec<(Zxid, Option<Zxid>)> = Vec::new();
     for ((server, activity), log) in scene.servers().zip(logs) {
         let mut zxids: Vec<Zxid> = log.iter().map(|it| it.zxid).collect();
@@ -359,8 +318,8 @@ fn heights(
         let before = |at: usize| Some(zxids[at.checked_sub(1)?]);
         links.extend((0..zxids.len()).map(|at| (zxids[at], before(at))));
     }
-    let below = [None].into_iter().chain(chain.iter().copied().map(Some));
-    links.extend(chain.iter().copied().zip(below));
+    let point = scene.restore.as_ref().map(|it| it.point);
+    links.extend(point.filter(|it| it.counter() > 0).map(|it| (it, None)));
     let named = outline.story.writes.iter().zip(&scene.named_zxids);
     let highlighted = named.filter(|(it, _)| it.highlighted.contains(&scene.steps));
     for zxid in highlighted.filter_map(|(_, zxid)| *zxid) {
@@ -384,7 +343,7 @@ fn heights(
             !is_known
                 || it.epoch() == zxid.epoch()
                 || same.contains(&(zxid, Some(it)))
-                || chain.contains(&it)
+                || point == Some(it)
         };
         let below = heights.iter().filter(|(it, _)| precedes(*it));
         heights.push((zxid, below.map(|(_, height)| height + 1).max().unwrap_or(0)));

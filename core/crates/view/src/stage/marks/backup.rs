@@ -1,4 +1,4 @@
-//! The labels and the look of a backup, for its band in the vault, its tab and the table.
+//! The labels and the look of a backup, for its tab in the vault and for the table.
 
 use crate::Lang;
 use crate::stage::facts::vault::{BackupFacts, BackupStatus};
@@ -76,7 +76,7 @@ impl BackupWords {
         format!("{}{}", self.sign(), self.name)
     }
 
-    pub(super) fn sign(&self) -> &'static str {
+    pub(crate) fn sign(&self) -> &'static str {
         let has = |sign: &&str| self.status.first().is_some_and(|it| it.starts_with(sign));
         ["✓ ", "✕ "].into_iter().find(has).unwrap_or_default()
     }
@@ -137,7 +137,7 @@ pub(super) const fn look(status: &BackupStatus) -> (&'static str, &'static str) 
 }
 
 /// The value of a backup's `data-state` attribute.
-pub(super) const fn state_word(status: &BackupStatus) -> &'static str {
+pub(crate) const fn state_word(status: &BackupStatus) -> &'static str {
     match status {
         BackupStatus::Copying(_) => "copying",
         BackupStatus::Stopped(_) => "stopped",

@@ -15,6 +15,7 @@ use crate::stage::words;
 use zablab_sim::world::End;
 use zablab_store::model::TxnBody;
 use zablab_store::phrase::Notation;
+use zablab_store::storage::epochs::EpochFile;
 
 /// The value of a record's `data-state` attribute. The full view uses the same values.
 const fn state_word(look: RecordLook) -> &'static str {
@@ -151,9 +152,11 @@ impl MarkCollector<'_> {
         if !plan.has_disk_line {
             return;
         }
+        let pointed = self.pointed_epoch(server);
         if let Some(old) = activity.raised_from {
             self.raised_epoch(column, old, server.current);
-        } else if column.is_open && staged == 0.0 && plan.znode_rows.is_none() {
+        } else if column.is_open && staged == 0.0 && plan.znode_rows.is_none() && pointed.is_none()
+        {
             self.file_names(server, inner, indent);
         } else if (self.outline.has_epochs
             || self
@@ -163,7 +166,7 @@ impl MarkCollector<'_> {
                 .is_some_and(|it| it.kind == RestoreKind::Joint))
             && server.disk_fault != Some(DiskCondition::Empty)
         {
-            self.epochs(column.x, column.width - staged, server);
+            self.epochs(column.x, column.width - staged, server, pointed);
         }
     }
 
@@ -340,7 +343,19 @@ impl MarkCollector<'_> {
         }
     }
 
-    fn epochs(&mut self, x: f32, width: f32, server: &Server) {
+    /// The name and the content of the server's epoch file that the chapter points at.
+    fn pointed_epoch(&self, server: &Server) -> Option<String> {
+        let files = [
+            (EpochFile::Accepted.name(), server.accepted),
+            (EpochFile::Current.name(), server.current),
+        ];
+        let (story, id) = (&self.outline.story, server.id);
+        let is_meant = |name: &str| story.points_at(self.scene.steps, &format!("{id}/{name}"));
+        let (name, epoch) = files.into_iter().find(|(name, _)| is_meant(name))?;
+        Some(format!("{name} e{epoch}"))
+    }
+
+    fn epochs(&mut self, x: f32, width: f32, server: &Server, pointed: Option<String>) {
         let (plan, m, lang) = (self.plan, self.plan.metrics, self.plan.lang);
         let newest = self.scene.state.servers.iter().map(|it| it.accepted).max();
         let is_changing = self.outline.has_hints
@@ -361,12 +376,17 @@ impl MarkCollector<'_> {
                 format!("e{current}→e{accepted}"),
             ],
         };
+        let both = (pointed.is_some())
+            .then(|| format!("acceptedEpoch e{accepted}, currentEpoch e{current}"));
+        let texts = Vec::from_iter(both.into_iter().chain(pointed).chain(texts));
         let words = match is_changing && Some(accepted) == newest {
             true => fitting(bold(m.small), width - 6.0, &texts, "hue-lead text-hue"),
             false => fitting(regular(m.small), width - 6.0, &texts, "text-quiet"),
         };
         let at = point(x + width / 2.0, plan.disk_line_y());
+        let place = Area::around(at, words.font.width(&words.text), m.small / 2.0);
         if let Some(mark) = self.label((Some(End::Server(server.id)), "epochs"), at, words) {
+            mark.area = place;
             mark.data = Some(("epoch", format!("{}/e{current}", server.id), ""));
         }
     }

@@ -1,27 +1,24 @@
-//! The marks for the files on a disk: the snapshots beside the log, their znodes if there is room, and the file names.
+//! The marks for the files on a disk: the snapshots beside the log, and the file names.
 
 use super::{Entrance, Layer, MarkCollector, fitting};
 use crate::facts::servers::files::{SnapshotFile, SnapshotState};
-use crate::stage::draw::{Shape, SnapshotShape, StageIcon, TextBox, Words};
+use crate::stage::draw::{Shape, SnapshotShape, StageIcon, TextBox};
 use crate::stage::facts::scene::DiskActivity;
 use crate::stage::facts::state::Server;
-use crate::stage::facts::znodes::{self, ZnodeFacts, split};
 use crate::stage::layout::columns::ServerColumn;
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::{bold, regular};
-use crate::stage::svg::TextAnchor;
 use crate::stage::timing::LOSS;
 use crate::stage::words;
 use crate::telling::moves::RecoveryPart;
 use crate::telling::moves::recovery::precedes_all_writes;
 use zablab_sim::protocol::HaltReason;
 use zablab_sim::world::End;
-use zablab_store::base::Order;
 
-/// The minimum width at which a snapshot lists its content.
-const LISTS_FROM: f32 = 76.0;
-/// The minimum width that must be left for the log beside a snapshot that lists its content.
-const BESIDE_LIST: f32 = 48.0;
+/// The minimum width at which a snapshot has a title.
+const TITLED_FROM: f32 = 76.0;
+/// The minimum width that must be left for the log beside a snapshot with a title.
+const BESIDE_TITLE: f32 = 48.0;
 
 impl MarkCollector<'_> {
     /// The number of log rows that a snapshot reaches up to. It is zero only for a snapshot without writes.
@@ -43,26 +40,13 @@ impl MarkCollector<'_> {
         let files = [&server.files.usable, &server.files.newer];
         let has_one = (files.into_iter().flatten()).any(|it| self.reach(server, it) > 0.0);
         match self.outline.has_snapshots {
-            true if column.is_open && room >= LISTS_FROM + BESIDE_LIST => {
-                let wanted = (LISTS_FROM + 12.0).max(self.width_of_named_values(server));
-                (room * 0.42).max((room - BESIDE_LIST).min(wanted))
+            true if column.is_open && room >= TITLED_FROM + BESIDE_TITLE => {
+                (room * 0.42).max((room - BESIDE_TITLE).min(TITLED_FROM + 24.0))
             }
             true if has_one && room < 60.0 => (room * 0.3).min(8.0),
             true if has_one || room > 100.0 && !self.outline.has_vault => room * 0.22,
             _ => 0.0,
         }
-    }
-
-    /// The width at which the server's newest snapshot cuts no value that a chapter names. All
-    /// chapters count, so that the snapshot keeps its width from one to the next.
-    fn width_of_named_values(&self, server: &Server) -> f32 {
-        let m = &self.plan.metrics;
-        let tree = server.files.newest().and_then(|it| it.tree.as_ref());
-        let chapters = self.outline.story.chapters.iter();
-        let named = chapters.flat_map(|it| &it.mentioned);
-        let znodes = named.filter_map(|path| ZnodeFacts::of(tree?, path));
-        let widths = znodes.map(|it| regular(m.small).width(&self.znode_texts(&it)[0]));
-        widths.fold(0.0, f32::max) + 2.0 * m.either(9.0, 4.0) + 0.5
     }
 
     /// Adds a server's snapshots beside its log, each as tall as the part of the log that it covers. A newer snapshot that
@@ -87,7 +71,7 @@ impl MarkCollector<'_> {
             return self.snapshot(server, main, foot);
         };
         // An empty snapshot covers no rows, so it fits below the newer one, and both keep a title.
-        if self.reach(server, other) == 0.0 && foot.width >= LISTS_FROM {
+        if self.reach(server, other) == 0.0 && foot.width >= TITLED_FROM {
             let (own, fuzzy) = self.snapshot_place(main, self.reach(server, main), foot);
             let line = TextBox::height(1, &self.plan.metrics);
             let top = (own.y.min(own.bottom() - 2.0 * line - 2.0)).max(self.plan.disk_top + 6.0);
@@ -136,7 +120,7 @@ impl MarkCollector<'_> {
         foot: Area,
     ) -> (Area, f32) {
         let (plan, between) = (self.plan, self.plan.record_height().1);
-        let least = match foot.width >= LISTS_FROM {
+        let least = match foot.width >= TITLED_FROM {
             true => TextBox::height(1, &plan.metrics),
             false => plan.row * 0.55,
         };
@@ -160,7 +144,7 @@ impl MarkCollector<'_> {
         file: &SnapshotFile,
         (place, fuzzy): (Area, f32),
     ) {
-        let (plan, lists) = (self.plan, place.width >= LISTS_FROM);
+        let (plan, has_title) = (self.plan, place.width >= TITLED_FROM);
         let is_empty = precedes_all_writes(file.zxid) && file.state == SnapshotState::Whole;
         let (class, state) = match file.state {
             SnapshotState::Whole if kind == "staged" => ("snapshot-open", "whole"),
@@ -174,12 +158,23 @@ impl MarkCollector<'_> {
             file: file.name.clone(),
             class,
             fuzzy,
-            word: (!lists && !is_empty).then(|| plan.lang.pick("snapshot", "快照")),
+            word: (!has_title && !is_empty).then(|| plan.lang.pick("snapshot", "快照")),
         });
         let mark = self.add(owner, key, (Layer::Card, place), shape);
         (mark.entrance, mark.data) = (Entrance::Arrives, Some((kind, id, state)));
-        if lists {
-            self.snapshot_content((owner, key), file, place);
+        if has_title {
+            let titles = words::snapshot(file, self.outline.zxids(), plan.lang);
+            let hue = match class {
+                "snapshot-damaged" => "hue-loss text-hue",
+                _ => "hue-copy text-hue",
+            };
+            let title = fitting(bold(plan.metrics.small), place.width - 8.0, &titles, hue);
+            let y = place.bottom() - place.height * (1.0 - fuzzy) / 2.0;
+            self.label(
+                (owner, &format!("{key}/title")),
+                point(place.center().x, y),
+                title,
+            );
         } else if is_empty && place.width > place.height {
             let icon = Area::around(place.center(), place.height, place.height);
             self.add(
@@ -187,104 +182,6 @@ impl MarkCollector<'_> {
                 &format!("{key}/empty"),
                 (Layer::Card, icon),
                 Shape::Icon(StageIcon::Empty, "hue-copy"),
-            );
-        }
-    }
-
-    /// Lists a snapshot's content: its title at the bottom, and above it some znodes with their values in the file. The znodes
-    /// are stacked in the order in which the snapshot copies them, so that existing lines stay in place while the snapshot is
-    /// written.
-    fn snapshot_content(
-        &mut self,
-        (owner, key): (Option<End>, &str),
-        file: &SnapshotFile,
-        place: Area,
-    ) {
-        let m = self.plan.metrics;
-        let line = TextBox::height(1, &m) - TextBox::height(0, &m);
-        let (margin, room) = (
-            TextBox::height(0, &m) / 2.0,
-            place.width - 2.0 * m.either(9.0, 4.0),
-        );
-        let at = |nth: usize| {
-            let y = place.bottom() - margin - line * (nth as f32 + 0.5);
-            point(place.center().x - room / 2.0, y)
-        };
-        let left = |words: Words| Words {
-            anchor: TextAnchor::Start,
-            ..words
-        };
-        let titles = words::snapshot(file, self.outline.zxids(), self.plan.lang);
-        let class = match file.state {
-            SnapshotState::Unfinished | SnapshotState::Damaged => "hue-loss text-hue",
-            _ => "hue-copy text-hue",
-        };
-        let is_readable = file.state != SnapshotState::Damaged && !self.overlay.is_quiet;
-        let tree = file.tree.as_ref().filter(|_| is_readable);
-        let mut znodes = znodes::in_snapshot(tree, &self.scene.paths);
-        znodes.retain(|it| self.outline.has_vault || self.scene.paths.contains(&it.path));
-        let lines = ((place.height - 2.0 * margin + 0.5) / line) as usize;
-        // If space is short, omit the title of an intact snapshot to make room for the znodes that the chapter mentions.
-        let mentioned = self.outline.story.mentioned_at(self.scene.steps);
-        let spoken_of = znodes.iter().filter(|it| mentioned.contains(&it.path));
-        let has_title = owner.is_none()
-            || self.scene.restore.is_some() && lines > 1
-            || file.state != SnapshotState::Whole
-            || spoken_of.count() < lines;
-        if has_title {
-            let title = fitting(bold(m.small), room, &titles, class);
-            let name = format!("{key}/title");
-            self.label((owner, &name), at(0), left(title));
-        }
-        znodes.truncate(lines.saturating_sub(usize::from(has_title)));
-        znodes.order_by_key(|it| (split(&it.path).0.to_owned(), it.path.clone()));
-        if self.overlay.is_quiet && lines > 1 {
-            let words = fitting(
-                regular(m.small),
-                room,
-                &[words::hidden(self.plan.lang)],
-                "text-quiet",
-            );
-            self.label((owner, &format!("{key}/hidden")), at(1), left(words));
-        }
-        let others = tree.map(|it| match self.plan.znode_rows {
-            Some(_) => znodes::count_undrawn(it, znodes.iter()),
-            None => znodes::count_others(it, znodes.iter()),
-        });
-        if let Some(others @ 1..) = others
-            && file.state != SnapshotState::Writing
-        {
-            let top = (znodes.len() + usize::from(has_title)).min(lines.saturating_sub(1));
-            let words = Words {
-                anchor: TextAnchor::End,
-                ..fitting(
-                    regular(m.small),
-                    room,
-                    &[format!("+{others}")],
-                    "text-quiet",
-                )
-            };
-            if let Some(mark) = self.label(
-                (owner, &format!("{key}/more")),
-                point(at(top).x + room, at(top).y),
-                words,
-            ) {
-                mark.is_optional = true;
-            }
-        }
-        // A tree that becomes a snapshot keeps its order.
-        if self.outline.has_vault {
-            znodes.reverse();
-        }
-        for (nth, znode) in znodes.iter().enumerate() {
-            let [with_path, with_name, _, name] = self.znode_texts(znode);
-            let shortened = regular(m.small).shortened_value(room, &with_name, znode.is_binary);
-            let words = fitting(regular(m.small), room, &[with_path, shortened, name], "");
-            let name = format!("{key}/znode{}", znode.path);
-            self.label(
-                (owner, &name),
-                at(nth + usize::from(has_title)),
-                left(words),
             );
         }
     }
@@ -339,14 +236,9 @@ impl MarkCollector<'_> {
         }
     }
 
-    /// Draws a frame around the snapshot or log record that a recovery is reading. Also animates znodes moving between the
-    /// tree and the file that they are read from or written to.
-    pub(super) fn trace_disk_work(
-        &mut self,
-        server: &Server,
-        work: DiskActivity,
-        znodes: &[ZnodeFacts],
-    ) {
+    /// Draws a frame around the snapshot or log record that a recovery is reading. The znodes
+    /// rise from it into the tree.
+    pub(super) fn trace_disk_work(&mut self, server: &Server, work: DiskActivity) {
         let id = server.id;
         let snapshot = |file: Option<&SnapshotFile>| Some(format!("{id}/snapshot{}", file?.zxid));
         let read = match work {
@@ -362,16 +254,6 @@ impl MarkCollector<'_> {
                 let mut own = self.marks.iter().filter(|it| it.key.starts_with(&prefix));
                 own.find(|it| Some(it.area.y) == row)
                     .map(|it| it.key.to_string())
-            }
-            DiskActivity::Saves => {
-                let file = snapshot(server.files.newest()).unwrap_or_default();
-                for znode in znodes {
-                    let source = self.area_of(&format!("{id}/znode{}", znode.path));
-                    let key = format!("{file}/znode{}", znode.path);
-                    let lines = self.marks.iter_mut().filter(|it| *it.key == key);
-                    lines.for_each(|it| it.source = source.map(|it| Area { width: 0.0, ..it }));
-                }
-                None
             }
             _ => None,
         };

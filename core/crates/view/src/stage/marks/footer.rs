@@ -24,8 +24,9 @@ impl MarkCollector<'_> {
         if transfers.any(|it| it.cargo != Cargo::TreeBack) && self.plan.has_footer {
             return true;
         }
-        if let Some(trial) = self.scene.rebuild.as_ref().filter(|it| it.part.is_none()) {
+        if let Some(trial) = self.scene.rebuild.as_ref().filter(|it| it.is_trial) {
             let (state, hue) = match trial.failure {
+                _ if trial.part.is_some() => ("running", "hue-copy"),
                 Some(_) => ("failed", "hue-loss"),
                 None => ("passed", "hue-committed"),
             };

@@ -5,7 +5,6 @@ use super::{Entrance, Layer, MarkCollector, fitting};
 use crate::facts::writes::WriteId;
 use crate::stage::draw::{Shape, Words};
 use crate::stage::layout::geometry::{Area, area, point, within};
-use crate::stage::layout::vault::VaultColumns;
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::story::{NamedWrite, Which};
 use crate::stage::svg::TextAnchor;
@@ -22,10 +21,7 @@ impl MarkCollector<'_> {
         };
         let between = plan.record_height().1;
         for (nth, row) in self.highlighted_rows().into_iter().enumerate() {
-            let right = match self.is_highlighted_in_vault(row) {
-                true => VaultColumns::of(plan).names.0 + 2.0,
-                false => last + m.either(10.0, 3.0),
-            };
+            let right = last + m.either(10.0, 3.0);
             let band = plan
                 .in_rows((row, row), left, right - left)
                 .inset(0.0, -between / 2.0);
@@ -60,16 +56,6 @@ impl MarkCollector<'_> {
             true => self.upright_names(plan.has_legend && !has_footer),
             false => self.names(left, first - m.either(18.0, 8.0)),
         }
-    }
-
-    /// Whether the vault shows a highlighted write in this row.
-    fn is_highlighted_in_vault(&self, row: usize) -> bool {
-        let mut named = self.scene.named_zxids.iter().zip(&self.rows.named);
-        self.outline.has_vault
-            && VaultColumns::of(self.plan).is_open
-            && named.any(|(zxid, at)| {
-                *at == Some(row) && zxid.is_some_and(|it| self.scene.chain.zxids.contains((it, it)))
-            })
     }
 
     /// The label beside the row of a write, in several forms, longest first.

@@ -155,7 +155,7 @@ impl MarkCollector<'_> {
     }
 
     /// Covers a tree that would give an answer away. An empty memory would look like a loss.
-    pub(super) fn cover(&mut self, owner: Option<End>, card: Area) {
+    fn cover(&mut self, owner: Option<End>, card: Area) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
         let line =
             |texts: &[&str]| fitting(regular(m.small), card.width - 4.0, texts, "text-quiet");

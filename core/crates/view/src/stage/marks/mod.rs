@@ -4,7 +4,6 @@
 //! A mark may have a server or client as its owner. In the animation, the mark then changes when a message reaches the owner.
 
 mod backup;
-mod bytes;
 mod client;
 mod cuts;
 mod delays;
@@ -13,14 +12,12 @@ mod files;
 mod fixed_memory;
 mod footer;
 mod gauge;
-mod listing;
 mod margin;
 mod members;
 mod memory;
 mod named;
 mod pile;
 mod pointing;
-mod rebuild;
 mod restore;
 mod server;
 mod sessions;
@@ -28,19 +25,15 @@ mod store;
 mod transfer;
 mod tree;
 mod vault;
-mod vault_records;
 
-pub(crate) use backup::backup_words;
-pub(crate) use bytes::{bytes_height, bytes_title, field_name};
+pub(crate) use backup::{backup_name, backup_words, state_word as backup_state};
 pub(crate) use client::{client_status, name_staleness};
 pub(crate) use delays::delay_words;
 pub(crate) use pile::Pile;
-pub(crate) use rebuild::{failure_words, rebuild_title, rebuilt_znodes};
 pub(crate) use restore::{restore_words, trial_words};
 pub(crate) use server::{role_words, server_state, server_token};
 pub(crate) use store::{store_names, store_state, store_words};
 pub(crate) use transfer::transfer_words;
-pub(crate) use vault::not_backed_up_words;
 
 use std::rc::Rc;
 
@@ -142,8 +135,6 @@ pub(crate) enum Entrance {
     /// The mark is a copy, which is seen only on its way. The number is its turn among the copies
     /// of the move, from 0 for the first to 1 for the last.
     Carried(Track, f32),
-    /// The mark appears or changes when the copy with this turn arrives.
-    Delivered(f32),
 }
 
 /// Collects the drawn elements ([`Mark`]s) of one picture.
@@ -203,10 +194,6 @@ fn collected<'a>(
         marks: Vec::new(),
         labelled: Vec::new(),
     };
-    if let Some(record) = scene.shown_bytes(overlay) {
-        sheet.record_bytes(record);
-        return sheet;
-    }
     for (server, activity) in scene.servers() {
         if let Some(column) = columns.server(server.id) {
             sheet.server(column, server, activity);
@@ -218,7 +205,7 @@ fn collected<'a>(
                 _ => sheet.memory(column, server, activity),
             }
             if let Some(work) = activity.disk_work {
-                sheet.trace_disk_work(server, work, &activity.znodes);
+                sheet.trace_disk_work(server, work);
             }
         }
     }
@@ -229,18 +216,13 @@ fn collected<'a>(
     sheet.clients();
     sheet.cut_links();
     sheet.waiting_lines();
-    // A restore borrows the place of the store.
-    if outline.has_store && !sheet.shows_rebuild() {
+    if outline.has_store {
         sheet.store();
     }
     if outline.has_vault && plan.side > 0.0 {
         sheet.vault();
-        sheet.rebuild();
         sheet.restore_point();
         sheet.transfers();
-    }
-    if let Some((server, most)) = outline.listed {
-        sheet.listing(server, most);
     }
     sheet.margins();
     if scene.is_stop || scene.is_first {

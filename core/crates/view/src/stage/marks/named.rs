@@ -1,5 +1,6 @@
 //! Draws below the servers what a chapter names but their columns do not show in full: a znode
-//! behind a ballot, a count or an icon, a value that is cut, or a record inside a range.
+//! behind a ballot, a count or an icon, a value that is cut or in a snapshot, or a record inside
+//! a range.
 //!
 //! ```text
 //!   S2, S3 ( /routes: eu,us ) ( /limit: 200 )   snapshot of S1 ( /db: db-a )
@@ -150,7 +151,7 @@ impl MarkCollector<'_> {
         Vec::from_iter(all.iter().map(|it| self.znode_close_up(Holder::Memory, it)))
     }
 
-    /// The named values that the snapshot cuts, or omits while the chapter points at it.
+    /// The named values in a snapshot that the chapter points at, or that has a title.
     fn missed_in_snapshot(&self, server: &Server) -> Vec<Missed> {
         let file = server
             .files
@@ -164,19 +165,18 @@ impl MarkCollector<'_> {
             .outline
             .story
             .points_at(self.scene.steps, &format!("{}/{}", server.id, file.name));
-        let is_listed = |path: &str| self.area_of(&format!("{holder}/znode{path}")).is_some();
+        let has_title = self.area_of(&format!("{holder}/title")).is_some();
         let mentioned = self.outline.story.mentioned_at(self.scene.steps);
         let paths = self
             .scene
             .paths
             .iter()
-            .filter(|it| mentioned.contains(it) && (is_meant || is_listed(it)));
+            .filter(|it| mentioned.contains(it) && (is_meant || has_title));
         let znodes = paths.filter_map(|path| ZnodeFacts::of(tree, path));
-        let missed = znodes.filter(|it| !self.shows_whole(&holder, it));
-        Vec::from_iter(missed.map(|it| self.znode_close_up(Holder::Snapshot, &it)))
+        Vec::from_iter(znodes.map(|it| self.znode_close_up(Holder::Snapshot, &it)))
     }
 
-    /// Whether the memory or snapshot with this key draws the znode's name and value uncut.
+    /// Whether the memory with this key draws the znode's name and value uncut.
     fn shows_whole(&self, holder: &str, znode: &ZnodeFacts) -> bool {
         let key = format!("{holder}/znode{}", znode.path);
         let [with_path, with_name, value, name] = self.znode_texts(znode);
@@ -187,7 +187,6 @@ impl MarkCollector<'_> {
                 is_whole(&it.text) || it.text.ends_with(&name)
             }
             Shape::Node(it) => is_whole(&it.text),
-            Shape::Words(it) => is_whole(&it.text),
             _ => false,
         })
     }

@@ -2,45 +2,51 @@
 
 use super::{Layer, Mark, MarkCollector};
 use crate::stage::draw::Shape;
-use crate::stage::layout::geometry::area;
+use crate::stage::layout::geometry::{Area, area};
+use crate::stage::targets::around_both;
 use zablab_store::storage::snapshot;
 
 impl MarkCollector<'_> {
-    /// Which of these backups or files, oldest first, are drawn if `hidden` of them have no room. Those that the chapter
-    /// points at go last.
-    pub(super) fn kept(&self, names: &[String], hidden: usize) -> Vec<usize> {
-        let mut kept: Vec<usize> = (0..names.len()).collect();
-        let is_other = |at: &usize| !self.outline.story.points_at(self.scene.steps, &names[*at]);
-        for _ in 0..hidden {
-            kept.remove(kept.iter().position(is_other).unwrap_or(0));
+    /// What stands for a file such as `S1/log.100000001`: the whole log, the epochs, or a snapshot.
+    fn area_of_file(&self, word: &str) -> Option<Area> {
+        let (id, name) = word.split_once('/')?;
+        let (id, name) = (id.to_ascii_uppercase(), name.to_ascii_lowercase());
+        if name.starts_with("log.") {
+            let key = format!("{id}/record/");
+            let records = self.marks.iter().filter(|it| it.key.starts_with(&key));
+            let on_disk = records
+                .map(|it| it.area)
+                .filter(|it| it.y > self.plan.disk_top);
+            return on_disk.reduce(around_both);
         }
-        kept
+        self.area_of(&match name.ends_with("epoch") {
+            true => format!("{id}/epochs"),
+            false => format!("{id}/snapshot{}", snapshot::zxid_of(&name)),
+        })
     }
 
     pub(super) fn point_at(&mut self, words: &[String], with_servers: bool) {
         let reach = self.plan.metrics.either(5.0, 4.0);
         for word in words {
-            let file = word.split_once('/');
-            let key = file.map(|(id, name)| format!("{id}/snapshot{}", snapshot::zxid_of(name)));
             let is_meant = |it: &&Mark| match &it.data {
                 Some(("server", id, _)) => id == word && with_servers,
-                Some(("client" | "backup" | "file", id, _)) => id == word,
-                _ => Some(&*it.key) == key.as_deref(),
+                Some(("client" | "backup", id, _)) => id == word,
+                _ => false,
             };
             let name = format!("pointed/{word}");
             let meant = self.marks.iter().rfind(is_meant);
-            let Some(mark) = meant.filter(|_| self.area_of(&name).is_none()) else {
+            let place = meant.map(|it| it.area).or_else(|| self.area_of_file(word));
+            let Some(place) = place.filter(|_| self.area_of(&name).is_none()) else {
                 continue;
             };
-            // Listed files and backups are too close together for a highlight behind them, so they
-            // get a frame.
-            let is_card = matches!(mark.shape, Shape::Card(_));
+            // Backups are too close together for a highlight behind them, so they get a frame.
+            let is_card = meant.is_some_and(|it| matches!(it.shape, Shape::Card(_)));
             let (layer, reach, shape) = match is_card {
                 true => (Layer::Record, 0.0, Shape::Frame("bracket")),
                 false => (Layer::Highlight, reach, Shape::Highlight),
             };
             // Clip the highlight to the picture, because a client may be drawn at the very edge.
-            let whole = mark.area.inset(-reach, -reach);
+            let whole = place.inset(-reach, -reach);
             let (left, right) = (whole.x.max(0.5), whole.right().min(self.plan.width - 0.5));
             let around = (layer, area(left, whole.y, right - left, whole.height));
             self.add(None, &name, around, shape).data = Some(("pointed", word.clone(), ""));

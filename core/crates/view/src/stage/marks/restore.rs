@@ -12,7 +12,6 @@ use crate::stage::facts::state::Server;
 use crate::stage::layout::columns::ServerColumn;
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::outline::Outline;
-use crate::stage::layout::vault::VaultColumns;
 use crate::stage::layout::width::bold;
 use crate::stage::words;
 use zablab_sim::world::End;
@@ -88,13 +87,17 @@ fn given_up_words(records: &[Arc<Record>], lang: Lang) -> Vec<String> {
     texts
 }
 
-/// The verdict of a trial restore, longest form first.
+/// The progress or the verdict of a trial restore, longest form first.
 pub(crate) fn trial_words(trial: &Rebuild, outline: &Outline, lang: Lang) -> [String; 2] {
     let (name, point) = (
         backup_name(&trial.backup, &outline.story, lang),
         outline.zxids().of(trial.point),
     );
     match trial.failure {
+        _ if trial.part.is_some() => [
+            say!(lang, "Trial restore of ‘{name}’, at {it}", "正在试恢复“{name}”，已到 {it}"; name, it = outline.zxids().of(trial.reached)),
+            lang.pick("Trial restore", "正在试恢复").to_owned(),
+        ],
         Some(_) => [
             say!(lang, "✕ ‘{name}’ cannot be restored", "✕“{name}”无法恢复"; name),
             lang.pick("✕ cannot be restored", "✕ 无法恢复").to_owned(),
@@ -107,18 +110,14 @@ pub(crate) fn trial_words(trial: &Rebuild, outline: &Outline, lang: Lang) -> [St
 }
 
 impl MarkCollector<'_> {
-    /// Draws one line through the disks and the vault, and names what lies on either side of it.
+    /// Draws one line through the disks, and names what lies on either side of it.
     pub(super) fn restore_point(&mut self) {
         let (plan, Some(restore)) = (self.plan, &self.scene.restore) else {
             return;
         };
-        let ((first, last), vault) = (self.columns.extent(), VaultColumns::of(plan));
-        let right = match self.scene.is_chained(&restore.backup) {
-            true => vault.names.0 + 2.0,
-            false => last + 6.0,
-        };
+        let (first, last) = self.columns.extent();
         let y = plan.level(self.rows.reach_of(restore.point));
-        let line = area(first - 5.0, y, right - first + 5.0, 0.0);
+        let line = area(first - 5.0, y, last - first + 9.0, 0.0);
         let mark = self.add(
             None,
             "restore-point",
@@ -204,7 +203,7 @@ impl MarkCollector<'_> {
     }
 
     /// The snapshot that a restore has just put on the disk, if no record stands beside it. It
-    /// then takes the disk's whole width, and so has room for its znodes.
+    /// then takes the disk's whole width, and so has room for its title.
     pub(super) fn restored_snapshot<'s>(
         &self,
         server: &'s Server,

@@ -64,15 +64,18 @@ pub(crate) fn store_words(
 }
 
 impl MarkCollector<'_> {
+    pub(super) fn has_client_at_side(&self) -> bool {
+        self.plan.has_clients
+            && self.plan.clients_above.is_none()
+            && self.outline.clients.iter().any(|(_, is_right)| *is_right)
+    }
+
     /// The area of the panel at the right edge. It reaches from the top of the servers to the
     /// bottom of the disks, but starts lower if a client is drawn on that side.
     pub(super) fn side(&self) -> Area {
         let (plan, m) = (self.plan, self.plan.metrics);
-        let has_client = plan.has_clients
-            && plan.clients_above.is_none()
-            && self.outline.clients.iter().any(|(_, is_right)| *is_right);
         let top = match () {
-            () if has_client => plan.memory_top + m.either(92.0, 56.0),
+            () if self.has_client_at_side() => plan.memory_top + m.either(92.0, 56.0),
             () if !plan.has_network() => plan.network_top(),
             () => plan.memory_top,
         };

@@ -35,16 +35,7 @@ impl MarkCollector<'_> {
         if znodes.is_empty() {
             return;
         }
-        // Beside a vault in use, a tree with cut names would only distract.
-        let least = m.either(
-            64.0,
-            if self.scene.chain.is_subject {
-                44.0
-            } else {
-                30.0
-            },
-        );
-        if card.width < least || card.height < height {
+        if card.width < m.either(64.0, 30.0) || card.height < height {
             return self.tree_icon(server, card);
         }
         // In a narrow column, the name of a znode matters more than the margin around it.

@@ -1,48 +1,25 @@
-//! Draws the vault with a band for each backup of the open chain, and tabs for the other backups.
+//! Draws the vault as a pile of tabs beside the disks, the oldest backup at the bottom.
+//!
+//! ```text
+//!   ┌───── vault ─────┐
+//!   │ [ Monday      ] │   It is as high as the disks, and grows up to the top of the servers.
+//!   │ [ + e1·5–6    ] │   After that the tabs lose lines, and at last the oldest are counted.
+//!   │ [ Sunday      ] │
+//!   │ [ up to e1·4  ] │
+//! ```
 
-use super::backup::{backup_name, backup_words, look, state_word};
-use super::{Entrance, Layer, MarkCollector, fitting};
-use crate::Lang;
+use super::backup::{backup_words, look, state_word};
+use super::{Layer, MarkCollector, fitting};
 use crate::stage::draw::{Shape, StageIcon, TextBox, Words};
-use crate::stage::facts::restore::Rebuild;
-use crate::stage::facts::scene::Scene;
-use crate::stage::facts::vault::{BackupFacts, BackupStatus};
-use crate::stage::layout::geometry::{Area, area, point};
-use crate::stage::layout::vault::{Band, VaultColumns, bands};
+use crate::stage::facts::vault::BackupFacts;
+use crate::stage::layout::geometry::{Area, area, point, within};
 use crate::stage::layout::width::{bold, regular};
-use crate::stage::layout::wrap;
-use crate::stage::svg::TextAnchor;
-use zablab_store::storage::backup::NotRestorable;
 
-/// The least and the greatest width of a tab.
-const TAB: (f32, f32) = (48.0, 190.0);
-
-pub(crate) fn not_backed_up_words(n: u64, scene: &Scene, lang: Lang) -> [String; 3] {
-    let is_copying = scene
-        .chained()
-        .any(|it| matches!(it.status, BackupStatus::Copying(_)));
-    let long = match n {
-        _ if is_copying => lang.pick("not copied yet", "尚未复制").to_owned(),
-        _ if scene
-            .state
-            .vault
-            .backups
-            .iter()
-            .any(|it| !it.status.is_whole() && !it.is_deleted()) =>
-        {
-            say!(lang, "{n} in no usable backup", "{n} 条没有可用的备份"; n)
-        }
-        1 => lang
-            .pick("1 record is in no backup", "1 条记录尚未备份")
-            .to_owned(),
-        _ => say!(lang, "{n} records are in no backup", "{n} 条记录尚未备份"; n),
-    };
-    [
-        long,
-        say!(lang, "{n} not copied", "{n} 条未备份"; n),
-        lang.pick("not copied", "未备份").to_owned(),
-    ]
-}
+/// The margin around the tabs, and the gap between two of them.
+const MARGIN: f32 = 5.0;
+const GAP: f32 = 3.0;
+/// How much higher than its least a tab is if there is room.
+const AMPLE: f32 = 8.0;
 
 /// Every combination of a text of `first` with one of `second`.
 fn pairs(first: &[String], between: &str, second: &[String]) -> Vec<String> {
@@ -52,66 +29,58 @@ fn pairs(first: &[String], between: &str, second: &[String]) -> Vec<String> {
         .collect()
 }
 
-impl MarkCollector<'_> {
+impl<'a> MarkCollector<'a> {
     pub(super) fn vault(&mut self) {
-        let (plan, scene) = (self.plan, self.scene);
-        let (columns, bands) = (VaultColumns::of(plan), bands(scene, &self.rows, plan));
-        let has_band = |backup: &BackupFacts| {
-            bands
-                .iter()
-                .flat_map(|it| &it.backups)
-                .any(|it| it.name == backup.name)
+        let (plan, m, scene) = (self.plan, self.plan.metrics, self.scene);
+        let (backups, low) = (&scene.state.vault.backups, self.lowest_vault());
+        // The button of a sandbox stands on the vault.
+        let button = plan.znode_rows.map_or(0.0, |_| m.tag + 6.0);
+        let highest = match self.outline.has_store {
+            true => low.y,
+            false => (self.side().y.max(plan.memory_top) + button).min(low.y),
         };
-        let others: Vec<&BackupFacts> = scene
-            .state
-            .vault
-            .backups
-            .iter()
-            .filter(|it| !has_band(it))
-            .collect();
-        let ids: Vec<String> = others.iter().map(|it| it.name.to_string()).collect();
-        let widest = others.iter().map(|it| {
-            regular(plan.metrics.small)
-                .width(&backup_words(it, self.outline, plan.lang).signed_name())
-                + 8.0
+        let frame = TextBox::height(1, &m) + 2.0 + 2.0 * MARGIN - GAP;
+        let room = low.bottom() - highest - frame;
+        let (share, least) = (room / backups.len().max(1) as f32, |lines| {
+            TextBox::height(lines, &m)
         });
-        let fit = ((columns.inner.1 / widest.fold(TAB.0, f32::max)) as usize).max(1);
-        let hidden = others
-            .len()
-            .saturating_sub(if plan.has_disk_line { fit } else { 0 });
-        self.vault_box(&columns, hidden);
-        let tabs: Vec<&BackupFacts> = self
-            .kept(&ids, hidden)
-            .iter()
-            .map(|at| others[*at])
-            .collect();
-        self.tabs(&tabs, &columns);
-        for (nth, band) in bands.iter().enumerate() {
-            let below = bands[..nth].last().and_then(|it| it.backups.last());
-            let is_linked = below.is_some_and(|it| it.status.is_whole())
-                && !matches!(
-                    band.backups[0].status,
-                    BackupStatus::Deleted | BackupStatus::Needs { .. }
-                );
-            self.band(band, is_linked, &columns);
+        let lines = (2..=3).rfind(|it| least(*it) <= share).unwrap_or(1);
+        let pitch = within(share, least(lines), least(lines) + AMPLE);
+        let kept = self.kept_backups((room / pitch + 0.01) as usize);
+        let top = (low.bottom() - frame - pitch * kept.len() as f32).min(low.y);
+        let whole = area(low.x, top, low.width, low.bottom() - top);
+        self.vault_box(whole, backups.len() - kept.len());
+        for (nth, backup) in kept.iter().enumerate() {
+            let y = whole.bottom() - MARGIN + GAP - pitch * (nth + 1) as f32;
+            let place = area(whole.x, y, whole.width, pitch - GAP).inset(MARGIN + 1.0, 0.0);
+            self.tab(backup, kept[..nth].last().copied(), place, lines);
         }
-        if columns.is_open {
-            self.vault_records(&bands, &columns);
-        }
-        self.not_backed_up(&bands, &columns);
     }
 
-    /// The place above the vault, beside the client that may stand there.
+    /// At most `most` backups. The oldest give way first, but not those that the chapter points at.
+    fn kept_backups(&self, most: usize) -> Vec<&'a BackupFacts> {
+        let mut kept = Vec::from_iter(&self.scene.state.vault.backups);
+        let is_other =
+            |it: &&BackupFacts| !self.outline.story.points_at(self.scene.steps, &it.name);
+        while kept.len() > most {
+            kept.remove(kept.iter().position(is_other).unwrap_or(0));
+        }
+        kept
+    }
+
+    /// The vault with its lid level with those of the disks.
+    fn lowest_vault(&self) -> Area {
+        let (side, m) = (self.side(), &self.plan.metrics);
+        let top = self.plan.disk_top + m.rim + 1.0 - TextBox::height(1, m);
+        area(side.x, top, side.width, side.bottom() - top)
+    }
+
+    /// The place above a vault that has not grown, beside the client that may stand there.
     pub(super) fn above_vault(&self) -> Area {
-        let (plan, vault) = (self.plan, VaultColumns::of(self.plan).whole);
-        let mut clients = self.outline.clients.iter();
-        let has_client = plan.has_clients
-            && plan.clients_above.is_none()
-            && clients.any(|(_, is_right)| *is_right);
-        let corner = if has_client {
-            plan.metrics.wing - 4.0
-        } else {
-            0.0
+        let (plan, vault) = (self.plan, self.lowest_vault());
+        let corner = match self.has_client_at_side() {
+            true => plan.metrics.wing - 4.0,
+            false => 0.0,
         };
         area(
             vault.x + 2.0,
@@ -121,9 +90,9 @@ impl MarkCollector<'_> {
         )
     }
 
-    fn vault_box(&mut self, columns: &VaultColumns, hidden: usize) {
+    fn vault_box(&mut self, place: Area, hidden: usize) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
-        let (vault, place) = (&self.scene.state.vault, columns.whole);
+        let vault = &self.scene.state.vault;
         let name = lang.pick("vault", "备份库");
         let (names, hue) = match hidden {
             _ if vault.is_cut => (
@@ -150,7 +119,6 @@ impl MarkCollector<'_> {
         } else if self.plan.is_interactive
             && self.plan.znode_rows.is_some()
             && !self.outline.has_store
-            && !self.shows_rebuild()
             && self.scene.transfers.is_empty()
         {
             let width = place.width.min(150.0);
@@ -211,295 +179,84 @@ impl MarkCollector<'_> {
         );
     }
 
-    fn tabs(&mut self, backups: &[&BackupFacts], columns: &VaultColumns) {
-        let (plan, font) = (self.plan, regular(self.plan.metrics.small));
-        let pitch = ((columns.inner.1 + 3.0) / backups.len().max(1) as f32).min(TAB.1);
-        for (nth, backup) in backups.iter().enumerate() {
-            let place = area(
-                columns.inner.0 + pitch * nth as f32,
-                plan.log_bottom + 4.0,
-                pitch - 3.0,
-                font.size + 4.0,
-            );
-            let (said, room) = (
-                backup_words(backup, self.outline, plan.lang),
-                place.width - 4.0,
-            );
-            let name = said.signed_name();
-            let about = match () {
-                () if !backup.status.is_whole() && !backup.is_deleted() => said
-                    .status
-                    .iter()
-                    .map(|it| it.trim_start_matches("✕ ").to_owned())
-                    .collect(),
-                () if backup.parent.is_some()
-                    || said
-                        .kind
-                        .iter()
-                        .any(|it| name.to_ascii_lowercase().contains(it)) =>
-                {
-                    said.range
-                }
-                () => [
-                    pairs(&said.kind, plan.lang.pick(", ", "，"), &said.range),
-                    said.range,
-                ]
-                .concat(),
-            };
-            let mut texts = pairs(
-                std::slice::from_ref(&name),
-                plan.lang.pick(": ", "："),
-                &about,
-            );
-            texts.push(font.shortened(room, &name));
-            let tone = if backup.is_deleted() {
-                "text-struck text-quiet"
-            } else {
-                ""
-            };
-            self.backup_box(
-                backup,
-                ("tab", place),
-                vec![fitting(font, room, &texts, tone)],
-            );
-        }
-    }
-
-    fn backup_box(&mut self, backup: &BackupFacts, (part, place): (&str, Area), lines: Vec<Words>) {
+    fn tab(
+        &mut self,
+        backup: &BackupFacts,
+        below: Option<&BackupFacts>,
+        place: Area,
+        lines: usize,
+    ) {
+        let key = format!("vault/{}/", backup.name);
         let shape = Shape::Card(TextBox {
             class: look(&backup.status).0,
-            lines,
+            lines: self.tab_lines(backup, place.width - 6.0, lines),
         });
-        let key = format!("vault/{}/{part}", backup.name);
-        self.add(None, &key, (Layer::Band, place), shape).data = Some((
+        let data = (
             "backup",
             backup.name.to_string(),
             state_word(&backup.status),
-        ));
+        );
+        self.add(None, &format!("{key}tab"), (Layer::Band, place), shape)
+            .data = Some(data);
+        if (self.scene.rebuild.as_ref()).is_some_and(|it| it.reads() && it.backup == backup.name) {
+            let frame = Shape::Frame("reading");
+            self.add(None, &format!("{key}reading"), (Layer::Card, place), frame);
+        }
+        if below.is_some_and(|it| it.status.is_whole() && backup.parent.as_ref() == Some(&it.name))
+            && !backup.is_deleted()
+        {
+            let link = Area::around(point(place.right(), place.bottom() + GAP / 2.0), 14.0, 14.0);
+            let icon = Shape::Icon(StageIcon::Chain, "hue-copy");
+            self.add(None, &format!("{key}chain"), (Layer::Record, link), icon);
+        }
     }
 
-    fn band(&mut self, band: &Band<'_>, is_linked: bool, columns: &VaultColumns) {
-        let (plan, m) = (self.plan, self.plan.metrics);
-        // A shared band takes the look and the menu of the backup that matters most.
-        let matters = |it: &&&BackupFacts| {
-            (
-                !it.status.is_whole(),
-                self.scene.chain.focus.as_ref() == Some(&it.name),
-            )
+    /// The name, the range and the status in at most `most` lines. If both do not fit, the status
+    /// of a backup that is not whole matters more than its range.
+    fn tab_lines(&self, backup: &BackupFacts, room: f32, most: usize) -> Vec<Words> {
+        let (size, lang) = (self.plan.metrics.small, self.plan.lang);
+        let (said, tone) = (
+            backup_words(backup, self.outline, lang),
+            look(&backup.status).1,
+        );
+        let (is_whole, comma) = (backup.status.is_whole(), lang.pick(", ", "，"));
+        let line = |texts: &[String], class| fitting(regular(size), room, texts, class);
+        let name = match most == 1 || most == 2 && is_whole {
+            true => said.signed_name(),
+            false => said.name.clone(),
         };
-        let Some(main) = band.backups.iter().max_by_key(matters) else {
-            return;
-        };
-        let has_base = band.backups[0].parent.is_none() || !columns.is_open;
-        let left = if has_base {
-            columns.inner.0
+        let class = if backup.is_deleted() {
+            "text-struck text-quiet"
         } else {
-            columns.records.0 - 2.0
+            ""
         };
-        let place = plan
-            .in_rows(band.rows, left, columns.inner.0 + columns.inner.1 - left)
-            .inset(0.0, -1.5);
-        self.backup_box(main, ("band", place), Vec::new());
-        let line = m.small + 1.0;
-        let lines_fit = (((place.height - 2.0) / line) as usize).max(1);
-        let lines = self.band_lines(band, main, columns, lines_fit);
-        let top = place.center().y - line * (lines.len() as f32 - 1.0) / 2.0;
-        let is_copied = self
-            .scene
-            .transfers
-            .iter()
-            .any(|it| it.backup == main.name && !it.is_back());
-        for (nth, words) in lines.into_iter().enumerate() {
-            let (key, at) = (
-                format!("vault/{}/line{nth}", main.name),
-                point(columns.names.0 + 4.0, top + line * nth as f32),
-            );
-            if let Some(mark) = self.label(
-                (None, &key),
-                at,
-                Words {
-                    anchor: TextAnchor::Start,
-                    ..words
-                },
-            ) && is_copied
-                && (nth > 0 || !main.status.is_whole())
-            {
-                mark.entrance = Entrance::Delivered(1.0);
-            }
-        }
-        if !has_base && lines_fit < 2 + usize::from(main.status == BackupStatus::Verified) {
-            self.increment_note(main, place, columns);
-        }
-        if is_linked {
-            let link = Area::around(point(place.right() - 1.0, place.bottom()), 14.0, 14.0);
-            self.add(
-                None,
-                &format!("vault/{}/chain", main.name),
-                (Layer::Record, link),
-                Shape::Icon(StageIcon::Chain, "hue-copy"),
-            );
-        }
-    }
-
-    /// Uses the room in which an increment has no snapshot for what its low band cannot say.
-    fn increment_note(&mut self, backup: &BackupFacts, band: Area, columns: &VaultColumns) {
-        // The arrows of a restore pass through that room.
-        let has_arrows = |it: &Rebuild| {
-            it.reads() || matches!(it.failure, Some(NotRestorable::ParentLost { .. }))
-        };
-        if self.scene.rebuild.as_ref().is_some_and(has_arrows) {
-            return;
-        }
-        let said = backup_words(backup, self.outline, self.plan.lang);
-        let (texts, class) = match backup.status {
-            BackupStatus::Complete | BackupStatus::Verified | BackupStatus::Copying(_) => {
-                ([said.kind, vec!["+".to_owned()]].concat(), "text-quiet")
-            }
-            _ => (said.status, look(&backup.status).1),
-        };
-        let words = fitting(
-            regular(self.plan.metrics.small),
-            columns.snapshot.1,
-            &texts,
+        let title = fitting(
+            bold(size),
+            room,
+            &[bold(size).shortened(room, &name)],
             class,
         );
-        self.side_label(
-            &format!("vault/{}/note", backup.name),
-            (band.x - 4.0, band.center().y),
-            words,
-        );
-    }
-
-    /// At most `most` lines: the name, and then what else matters most.
-    fn band_lines(
-        &self,
-        band: &Band<'_>,
-        main: &BackupFacts,
-        columns: &VaultColumns,
-        most: usize,
-    ) -> Vec<Words> {
-        let (m, lang, room) = (self.plan.metrics, self.plan.lang, columns.names.1 - 7.0);
-        let (font, said) = (bold(m.small), backup_words(main, self.outline, lang));
-        let quiet = |texts: &[String]| fitting(regular(m.small), room, texts, "text-quiet");
-        if let [oldest, .., newest] = band.backups[..] {
-            let [oldest, newest] =
-                [oldest, newest].map(|it| backup_name(&it.name, &self.outline.story, lang));
-            let count = say!(lang, "{n} backups", "{n} 份备份"; n = band.backups.len());
-            let texts = [
-                format!("{oldest} … {newest}"),
-                format!("… {newest}"),
-                count,
-                format!("×{}", band.backups.len()),
-            ];
-            let sign = if main.status.is_whole() {
-                ""
-            } else {
-                said.sign()
-            };
-            return vec![fitting(
-                font,
-                room,
-                &texts.map(|it| format!("{sign}{it}")),
-                "",
-            )];
-        }
-        let tone = look(&main.status).1;
-        let status = fitting(font, room, &said.status, tone);
-        let has_status = most > 1 && !status.text.is_empty();
-        let name = if has_status {
-            said.name.clone()
-        } else {
-            said.signed_name()
+        let mut lines = match most {
+            1 => {
+                let about = if is_whole { &said.range } else { &said.status };
+                let about = about.iter().map(|it| it.trim_start_matches("✕ "));
+                let colon = lang.pick(": ", "：");
+                let mut texts = Vec::from_iter(about.map(|it| format!("{name}{colon}{it}")));
+                texts.push(regular(size).shortened(room, &name));
+                vec![line(&texts, class)]
+            }
+            2 if is_whole => vec![title, line(&said.range, "")],
+            2 => {
+                let texts = [pairs(&said.status, comma, &said.range), said.status].concat();
+                vec![title, line(&texts, tone)]
+            }
+            _ if said.status.is_empty() => {
+                let texts = [pairs(&said.kind, comma, &said.size), said.kind].concat();
+                vec![title, line(&said.range, ""), line(&texts, "text-quiet")]
+            }
+            _ => vec![title, line(&said.range, ""), line(&said.status, tone)],
         };
-        let beside = match main.status {
-            _ if most > 1 => &[][..],
-            BackupStatus::Copying(_) => &said.status,
-            _ => &said.size,
-        };
-        let mut titles = pairs(std::slice::from_ref(&name), "  ", beside);
-        // A tick may give way to the name, but a cross may not.
-        let short = if main.status.is_whole() {
-            said.name.clone()
-        } else {
-            name.clone()
-        };
-        titles.extend([name, short.clone()]);
-        let class = match () {
-            () if main.is_deleted() => "text-struck text-quiet",
-            () if has_status => "",
-            () => tone,
-        };
-        let mut lines = vec![fitting(font, room, &titles, class)];
-        if lines[0].text.is_empty() {
-            let wrapped = wrap::lines(&short, font, room);
-            let name = if wrapped.len() <= most {
-                wrapped
-            } else {
-                vec![&*short]
-            };
-            lines = name
-                .iter()
-                .map(|it| fitting(font, room, &[font.shortened(room, it)], class))
-                .collect();
-        }
-        lines.push(status);
-        if !columns.is_open {
-            lines.push(quiet(&said.range));
-        }
-        let both = quiet(&pairs(
-            &said.kind[..said.kind.len().min(1)],
-            lang.pick(", ", "，"),
-            &said.size,
-        ));
-        match both.text.is_empty() {
-            true => lines.extend([quiet(&said.kind), quiet(&said.size)]),
-            false => lines.push(both),
-        }
         lines.retain(|it| !it.text.is_empty());
-        lines.truncate(most);
         lines
-    }
-
-    /// Marks the rows by which the logs stand higher than the vault.
-    fn not_backed_up(&mut self, bands: &[Band<'_>], columns: &VaultColumns) {
-        let (plan, missing) = (self.plan, self.scene.not_backed_up());
-        let rows = self.rows.split(&missing);
-        let (Some(top), Some((first, _)), Some((last, _))) =
-            (bands.last(), rows.first(), rows.last())
-        else {
-            return;
-        };
-        if *first <= top.rows.1 || last < first || self.overlay.asks {
-            return;
-        }
-        let x = if columns.is_open {
-            columns.records.0
-        } else {
-            columns.inner.0
-        } + 4.0;
-        let place = plan.in_rows((*first, *last), x, -4.0);
-        let texts = not_backed_up_words(missing.count(), self.scene, plan.lang);
-        let words = fitting(
-            bold(plan.metrics.small),
-            columns.whole.right() - x - 10.0,
-            &texts,
-            "",
-        );
-        if let Some(mark) = self.label(
-            (None, "not-backed-up"),
-            point(x + 5.0, place.center().y),
-            Words {
-                anchor: TextAnchor::Start,
-                ..words
-            },
-        ) {
-            mark.data = Some(("not-backed-up", missing.count().to_string(), ""));
-            self.add(
-                None,
-                "not-backed-up/brace",
-                (Layer::Record, place),
-                Shape::Brace,
-            );
-        }
     }
 }
