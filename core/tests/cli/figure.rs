@@ -78,13 +78,22 @@ fn the_option_layout_wins_over_the_scripts_own_and_a_wrong_one_lists_them_all() 
         assert_eq!(code, Some(0), "{head} {options}");
         svg
     };
-    let words = ["servers", "messages", "clients"];
+    let words = ["servers", "messages", "clients", "storage"];
     let named = words.map(|word| svg(&format!("# layout: {word}"), ""));
     assert_eq!(named[0], svg("# layout: two racks", ""));
     for (index, word) in words.iter().enumerate() {
         let chosen = svg("# layout: clients", &format!(" --layout {word}"));
         let same = named.iter().map(|it| *it == chosen);
-        assert!(same.eq((0..3).map(|it| it == index)), "{word}");
+        assert!(same.eq((0..4).map(|it| it == index)), "{word}");
+    }
+    let second = svg("# layout: storage S2", "");
+    assert!(second == svg("", " --server 2") && second != named[3]);
+    for options in ["--server 4", "--server 2 --layout clients"] {
+        let (code, _, complaints) = figure(commands, &format!("own.zab {options}"));
+        assert!(
+            code == Some(2) && complaints.contains("--server"),
+            "{complaints}"
+        );
     }
     let (code, _, complaints) = figure(commands, "own.zab --layout chart");
     assert_eq!(code, Some(2));

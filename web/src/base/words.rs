@@ -435,6 +435,12 @@ pub(crate) fn complaint(lang: Lang, complaint: &Complaint) -> String {
             "“layout={word}”无法识别，可用 {words}。";
             word, words = StageLayout::words().get(lang).to_owned()
         ),
+        Complaint::Server(word) => say!(
+            lang,
+            "“server={word}” is unknown. Write the number of a server, such as 2.",
+            "“server={word}”无法识别，请写服务器的编号，例如 2。";
+            word
+        ),
         Complaint::Picture(word) => say!(
             lang,
             "“picture={word}” is unknown. It can be stage or table.",

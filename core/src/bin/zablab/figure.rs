@@ -45,8 +45,12 @@ pub fn run(options: &FigureOptions) -> Result<bool, CliError> {
     }
     let last = whole.beats().pop().map(|it| format!("beat:{it}"));
     let end = format!("t={}", whole.transport().total);
-    if let Some(layout) = options.layout {
+    if let Some(layout) = options.layout() {
         lab.dispatch(Action::KeepLayout(layout));
+        if let Some(server) = layout.server().filter(|_| lab.layout() != layout) {
+            let why = format!("the script has no server {server}; name one of its ensemble");
+            return Err(wrong("--server", &why));
+        }
     }
     if options.kind() == FigureKind::Chart {
         lab = lab.charted();

@@ -182,7 +182,17 @@ struct Drawn {
 
 impl Drawn {
     fn faults(&self, shot: &Shot, named: &Named, checked: &mut usize) -> Vec<String> {
-        let (servers, mut faults) = (&shot.scene().state.servers, Vec::new());
+        // The storage view draws the tree and the log of only one server.
+        let is_drawn = |it: &&Server| shot.layout().server().is_none_or(|id| id == it.id);
+        let servers: Vec<&Server> = shot
+            .scene()
+            .state
+            .servers
+            .iter()
+            .map(|it| &**it)
+            .filter(is_drawn)
+            .collect();
+        let mut faults = Vec::new();
         let mut require = |is_shown: bool, what: String| {
             *checked += 1;
             faults.extend((!is_shown).then_some(what));
@@ -196,6 +206,7 @@ impl Drawn {
                     StageLayout::Clients => self.has_card(&path) || self.scrolls && shows_one,
                     StageLayout::Messages => self.has_word(&path),
                     StageLayout::Servers => self.has_znode(server, &path, &value),
+                    StageLayout::Storage(_) => self.has_card(&path),
                 };
                 require(is_shown, format!("{} lacks {path}: {value}", server.id));
             }

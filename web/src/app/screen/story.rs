@@ -18,7 +18,7 @@ use crate::views::task::TaskScreen;
 use crate::widgets::live_region::LiveRegion;
 
 /// In a narrower window, a row of buttons for the views would take the room of the phases.
-const VIEW_ROW_FROM: u32 = 1240;
+const VIEW_ROW_FROM: u32 = 1320;
 
 pub(in crate::app) fn story_view(
     screen: &RenderState,

@@ -1,7 +1,7 @@
 //! The switch between the views of a run: a row of buttons, a menu, or entries of another menu.
 //!
 //! ```text
-//!   View [ Servers | Messages | Clients ]        [ ⇄ Messages ▾ ]
+//!   View [ Servers | Messages | Clients | Storage ]        [ ⇄ Messages ▾ ]
 //! ```
 //! Each entry has the kind `layout`, and stays in the document while its menu is closed.
 
@@ -50,7 +50,7 @@ impl Entry {
             StageLayout::Servers => (Icon::Servers, Word::Servers, Word::AboutServers),
             StageLayout::Messages => (Icon::Messages, Word::Messages, Word::AboutMessages),
             StageLayout::Clients => (Icon::Client, Word::Clients, Word::AboutClients),
-            StageLayout::Storage(_) => (Icon::Grid, Word::Storage, Word::AboutStorage),
+            StageLayout::Storage(_) => (Icon::Disk, Word::Storage, Word::AboutStorage),
         };
         Self { icon, name, about }
     }
@@ -93,7 +93,8 @@ impl Entry {
 /// An entry of a menu for each layout.
 fn entries(context: &PageContext, shown: Option<StageLayout>) -> Html {
     let entry = |layout: StageLayout| {
-        let (is_shown, onclick) = (shown == Some(layout), context.ask(Action::Layout(layout)));
+        let is_shown = shown.is_some_and(|it| it.is_like(layout));
+        let onclick = context.ask(Action::Layout(layout));
         Entry::of(layout).item(context.lang, ("layout", layout.word()), is_shown, onclick)
     };
     StageLayout::ALL.map(entry).into_iter().collect()
@@ -147,7 +148,7 @@ pub(crate) fn row(context: &PageContext, shown: StageLayout) -> Html {
         html! {
             <button
                 type="button"
-                aria-pressed={(layout == shown).to_string()}
+                aria-pressed={layout.is_like(shown).to_string()}
                 onclick={context.ask(Action::Layout(layout))}
                 title={entry.about.get(lang)}
                 data-kind="layout"

@@ -15,17 +15,19 @@ const HEADER: &str = "zablab 1\n";
 /// A plain script as it was written, or the reader's own run as it was recorded. The latter opens
 /// before the reader's first action. An unchanged lesson has none, because its texts would be lost.
 pub(crate) fn script(player: &Player) -> Option<String> {
-    Some(with_layout(&commands(player)?, player.layout()))
+    let (script, layout) = (commands(player)?, player.layout());
+    Some(match player.run.layout_as_script() == Some(layout) {
+        true => script,
+        false => with_layout(&script, layout),
+    })
 }
 
-/// Makes the script name this layout, unless it is shown in it anyway.
 fn with_layout(script: &str, layout: StageLayout) -> String {
     let mut lines: Vec<&str> = script.split_inclusive('\n').collect();
-    let comment = format!("# layout: {}\n", layout.word());
+    let comment = format!("# layout: {layout}\n");
     match script_head::layout(script) {
-        Some((index, named)) if named != layout => lines[index] = &comment,
-        None if layout != StageLayout::default() => lines.insert(0, &comment),
-        _ => {}
+        Some((index, _)) => lines[index] = &comment,
+        None => lines.insert(0, &comment),
     }
     lines.concat()
 }

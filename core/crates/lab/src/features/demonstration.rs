@@ -14,6 +14,7 @@ use crate::content::lesson::{LessonFiles, escaped, layout_setting};
 use crate::features::editor::{CHAPTERS_MAX, heading, shortened};
 use crate::playing::consequence::Consequence;
 use crate::playing::player::{Pace, Player};
+use crate::playing::reader::LayoutChoice;
 use crate::playing::{controls, story};
 use crate::run::Run;
 use crate::share::slides::SlideStep;
@@ -142,7 +143,7 @@ fn chapters(sender: &Player, library: &Library) -> Option<Vec<ActionChapter>> {
     let (start, mut player) = (first_own_step(sender)?, sender.clone());
     // The new lesson does not have the old one's names for clients and backups.
     player.set_lesson(None, library);
-    player.reader.chosen_layout = Some(sender.layout());
+    player.reader.layout_choice = LayoutChoice::everywhere(sender.layout());
     controls::set_story(&mut player, true);
     let (mut chapters, mut end) = (Vec::new(), player.run.branch().timeline.len());
     while end > start {

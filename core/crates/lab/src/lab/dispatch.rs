@@ -21,7 +21,7 @@ use crate::playing::controls::{
     task,
 };
 use crate::playing::player::{ConsolesWanted, Pace};
-use crate::playing::reader::Activity;
+use crate::playing::reader::{Activity, LayoutChoice};
 use crate::run::step_told;
 use crate::share::share_link::LinkDestination;
 
@@ -223,7 +223,9 @@ impl Lab {
                 let chosen = player.choice_for(layout);
                 controls::switch_layout(player, chosen)
             }
-            Action::KeepLayout(layout) => controls::switch_layout(player, Some(layout)),
+            Action::KeepLayout(layout) => {
+                controls::switch_layout(player, LayoutChoice::everywhere(layout))
+            }
             Action::Beside(wanted) => {
                 player.beside.want_corrected(wanted);
                 player.show(player.run.at());

@@ -44,6 +44,7 @@ use crate::playing::controls::task;
 use crate::playing::highlight;
 use crate::playing::player::Player;
 use crate::playing::reader::Given;
+use crate::playing::reader::LayoutChoice;
 use crate::playing::screen::{Breach, EventFilter, EventPage};
 use crate::playing::staging::Staging;
 use crate::playing::story::{self, ChapterCaption, StoryView};
@@ -671,7 +672,7 @@ impl Lab {
     #[must_use]
     pub fn charted(&self) -> Self {
         let mut copy = self.clone();
-        copy.player.reader.chosen_layout = Some(StageLayout::Messages);
+        copy.player.reader.layout_choice = LayoutChoice::everywhere(StageLayout::Messages);
         Storyboard::of(&copy).lab
     }
 

@@ -10,6 +10,7 @@ use crate::content::group::Group;
 use crate::features::action::{Action, Speed};
 use crate::features::write_form::WriteForm;
 use crate::playing::player::Pace;
+use crate::run::Origin;
 
 impl Lab {
     pub fn is_sandbox(&self) -> bool {
@@ -21,14 +22,23 @@ impl Lab {
         self.player.layout()
     }
 
-    /// The layout that a link has to name, because its lesson or its script does not. The script
-    /// of the reader's own run is printed anew, without comments.
+    /// The layout that a link has to name, because its lesson or its script does not.
     pub(crate) fn linked_layout(&self) -> Option<StageLayout> {
-        let run = &self.player.run;
-        let dropped = run
-            .script_layout()
-            .filter(|_| run.branch().source.is_none());
-        self.player.reader.chosen_layout.or(dropped)
+        let (run, choice) = (&self.player.run, &self.player.reader.layout_choice);
+        let shown = self.layout();
+        let is_chosen = choice.layout.is_some() || choice.restore_in(run).is_some();
+        match run.origin() {
+            // An address holds for all chapters, which may be about different servers.
+            Origin::Lesson
+                if choice.tab.is_none() && choice.layout.is_some_and(StageLayout::is_storage) =>
+            {
+                choice.layout
+            }
+            _ if is_chosen => Some(shown),
+            _ if run.lesson().is_some() => None,
+            Origin::Script => Some(shown).filter(|it| run.layout_as_script() != Some(*it)),
+            _ => Some(shown).filter(|it| *it != StageLayout::Servers),
+        }
     }
 
     /// Whether a client keeps writing, so that playback has no end.

@@ -64,6 +64,8 @@ keys! {
     Density: Query, "density", View;
     Beside: Query, "beside", View;
     Layout: Query, "layout", View;
+    /// The server of the storage view.
+    Server: Query, "server", View;
     Consoles: Query, "consoles", View;
     /// Marks a linked picture that `static/embed.js` opens in place. The page does not read it.
     Embed: Query, "embed", View;

@@ -28,11 +28,17 @@ impl LabOptions {
     }
 
     pub fn named_by(address: &Address) -> Self {
+        let layout = address
+            .get(Key::Layout)
+            .and_then(|it| StageLayout::named(&it));
+        let storage = address
+            .get(Key::Server)
+            .and_then(|it| StageLayout::storage_of(&it));
         Self {
             is_beside: address.is_on(Key::Beside),
-            layout: address
-                .get(Key::Layout)
-                .and_then(|word| StageLayout::named(&word)),
+            layout: storage
+                .filter(|_| layout.is_none_or(StageLayout::is_storage))
+                .or(layout),
             has_consoles: address.is_on(Key::Consoles),
             rule: address.get(Key::Rule).and_then(|id| Rule::from_id(&id)),
         }
@@ -45,9 +51,13 @@ impl LabOptions {
             has_consoles,
             rule,
         } = self;
+        let server = layout
+            .and_then(StageLayout::server)
+            .map(|it| it.0.to_string());
         address
             .with(Key::Beside, is_beside.then_some("on"))
             .with(Key::Layout, layout.map(StageLayout::word))
+            .with(Key::Server, server.as_deref())
             .with(Key::Consoles, has_consoles.then_some("on"))
             .with(Key::Rule, rule.map(Rule::id))
     }

@@ -156,6 +156,8 @@ pub enum Complaint {
     Picture(String),
     /// `?layout=` names no layout.
     Layout(String),
+    /// `?server=` is no number of a server.
+    Server(String),
     Rule(String),
     /// There is no such practice question; the text explains why.
     Practice(Text),
@@ -213,6 +215,7 @@ impl UrlSettings {
         let theme = values.read(Key::Theme, Theme::from_word, Complaint::Theme);
         let ui = values.read(Key::Ui, Ui::from_word, Complaint::Ui);
         values.read(Key::Layout, StageLayout::named, Complaint::Layout);
+        values.read(Key::Server, StageLayout::storage_of, Complaint::Server);
         let rule = values.read(Key::Rule, Rule::from_id, Complaint::Rule);
         let course = values.read(Key::Course, |_| address.course(), Complaint::Course);
         let picture = values.read(Key::Picture, ServerDisplay::from_word, Complaint::Picture);

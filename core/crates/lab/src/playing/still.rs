@@ -8,7 +8,7 @@ use zablab_sim::world::End;
 use zablab_store::base::Text;
 use zablab_view::figure::FigureMoment;
 use zablab_view::moves::{MoveEvent, MoveTopic};
-use zablab_view::stage::{DeliveryState, Scene, Send, ServerWrite, StageLayout};
+use zablab_view::stage::{DeliveryState, Scene, Send, ServerWrite, Shot, StageLayout};
 
 use crate::content::lesson::inferred::{self, mentions, words};
 use crate::content::lesson::{LessonChapter, letters, named_topic};
@@ -118,7 +118,7 @@ impl Candidates<'_> {
                 let mut names =
                     words(text).filter(|it| it.len() > 2 && *it == it.to_ascii_uppercase());
                 names.any(|name| {
-                    let mut sends = self.moves[at].shot.scene().sends.iter().filter(arrives);
+                    let mut sends = drawn_sends(&self.moves[at].shot).iter().filter(arrives);
                     sends.any(|it| {
                         it.word.eq_ignore_ascii_case(name) || self.topics[at].has_name(name)
                     })
@@ -137,7 +137,7 @@ impl Candidates<'_> {
         let FigureMoment { shot, beside, .. } = self.end;
         let shots = beside.iter().map(|(_, other)| other).chain([shot]);
         let mut sends = shots
-            .flat_map(|it| &it.scene().sends)
+            .flat_map(|it| drawn_sends(it))
             .filter(|it| !it.is_earlier)
             .peekable();
         let mut events = self.topics.last().into_iter().flat_map(|it| &it.events);
@@ -154,6 +154,13 @@ impl Candidates<'_> {
             None => is_told || self.question.is_some() || self.moves.len() < 2,
             Some(_) => sends.any(matters),
         }
+    }
+}
+
+fn drawn_sends(shot: &Shot) -> &[Send] {
+    match shot.layout() {
+        StageLayout::Storage(_) => &[],
+        _ => &shot.scene().sends,
     }
 }
 

@@ -8,10 +8,10 @@ use zablab_sim::history::Timeline;
 use zablab_sim::world::{Command, Refusal, Step, World};
 use zablab_store::base::{Instant, Text};
 use zablab_view::moves::ScriptChapter;
-use zablab_view::stage::StageLayout;
 use zablab_view::writes::Writes;
 
 use super::BranchIndex;
+use super::layouts::ScriptLayout;
 use crate::content::lesson::script::beat_of;
 
 /// One of the alternative histories of a run.
@@ -37,8 +37,8 @@ pub(crate) struct BranchState {
     pub(crate) foreseen: Option<u64>,
     /// The chapters that the loaded script's episodes make. Only a plain script uses them.
     pub(crate) script_chapters: Arc<[ScriptChapter]>,
-    /// The layout that the loaded script names. Unlike `source`, it outlasts the user's commands.
-    pub(crate) script_layout: Option<StageLayout>,
+    /// Unlike `source`, this outlasts the user's commands.
+    pub(crate) script_layout: ScriptLayout,
 }
 
 impl BranchState {
@@ -60,7 +60,7 @@ impl BranchState {
             rest: None,
             foreseen: None,
             script_chapters: Arc::default(),
-            script_layout: None,
+            script_layout: ScriptLayout::default(),
         }
     }
 
@@ -111,7 +111,7 @@ impl BranchState {
             from: self.from,
             parent: self.parent.clone(),
             script_chapters: Arc::clone(&self.script_chapters),
-            script_layout: self.script_layout,
+            script_layout: self.script_layout.clone(),
             ..self.fork(steps, self.name.clone())
         }
     }

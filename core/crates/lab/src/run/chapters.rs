@@ -1,7 +1,6 @@
 //! The chapters of a run: its beats, and for a plain script those that follow from its episodes.
 
 use zablab_view::moves::{OPENING_BEAT, ScriptChapter, opening};
-use zablab_view::stage::StageLayout;
 
 use super::{Origin, Run, script_head};
 use crate::base::anchor::Anchor;
@@ -59,11 +58,5 @@ impl Run {
     /// The text of a comment `# title: TEXT` above a plain script's commands.
     pub(crate) fn script_title(&self) -> Option<&str> {
         script_head::title(self.branches()[0].source.as_deref()?)
-    }
-
-    /// The layout that a plain script names in a comment `# layout: WORD`.
-    pub(crate) fn script_layout(&self) -> Option<StageLayout> {
-        let named = self.branches()[0].script_layout;
-        named.filter(|_| self.lesson().is_none())
     }
 }

@@ -11,7 +11,8 @@ use zablab_store::base::Text;
 use zablab_view::moves::script_chapters;
 
 use super::disk_names::with_aliases;
-use super::{BranchIndex, BranchState, script_head};
+use super::layouts::ScriptLayout;
+use super::{BranchIndex, BranchState};
 use crate::base::notice::{Notice, NoticeKind};
 use crate::base::work::{Work, WorkKind};
 
@@ -75,7 +76,7 @@ impl ScriptRun {
                 let timeline = self.runner.into_timeline();
                 self.index.close(&timeline);
                 let branch = BranchState {
-                    script_layout: script_head::layout(&self.script).map(|(_, it)| it),
+                    script_layout: ScriptLayout::of(&self.script, &timeline),
                     source: Some(self.script),
                     script_chapters: script_chapters(&timeline, self.index.notes.episodes()).into(),
                     ..BranchState::main(timeline, self.index)

@@ -153,7 +153,7 @@ fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
             // resolved only when the picture is drawn. A znode path resolves to the last write to it.
             let is_message = |it: &str| {
                 Packet::WORDS.contains(&&*it.to_lowercase())
-                    || matches!(it, "CONNECT" | "rounds" | "bytes")
+                    || matches!(it, "CONNECT" | "rounds" | "bytes" | "clock")
             };
             let words = authored[&name].spotlight.split_whitespace();
             // The rules have their own test, in `story::open_rules`.

@@ -40,6 +40,7 @@ mod chart;
 mod client_view;
 mod close_ups;
 mod contents;
+mod default_layout;
 pub(crate) mod draw;
 mod facts;
 pub(crate) mod layout;
@@ -65,6 +66,7 @@ pub use buttons::SiteButton;
 pub use chart::{ChartColumn, ChartControls};
 pub use client_view::{CONSOLE_COLUMNS, TreeScroll};
 pub use close_ups::{CloseUp, close_ups};
+pub use default_layout::{default_storage_server, is_about_storage};
 pub use draw::definitions;
 pub use facts::scene::Scene;
 pub use facts::sends::{DeliveryState, Send};
@@ -73,7 +75,6 @@ pub use layout::geometry::Area;
 pub use legend::{article_legend, legend};
 pub use sequence::Stage;
 pub use shot::Shot;
-pub use storage::default_storage_server;
 pub use story::{
     Layouts, NamedWrite, Overlay, Presentation, StageLayout, Story, StoryChapter, Which,
 };

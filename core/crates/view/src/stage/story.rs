@@ -2,6 +2,7 @@
 //! everything with the names from the script.
 
 use std::collections::BTreeSet;
+use std::fmt;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -46,9 +47,29 @@ impl StageLayout {
         }
     }
 
-    pub fn named(word: &str) -> Option<Self> {
+    /// Reads a name, which for the storage view may be followed by a server, as in `storage S2`.
+    pub fn named(text: &str) -> Option<Self> {
+        let (word, server) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
         let mut all = Self::ALL.into_iter();
-        all.find(|it| it.word().eq_ignore_ascii_case(word))
+        match all.find(|it| it.word().eq_ignore_ascii_case(word))? {
+            layout if server.is_empty() => Some(layout),
+            Self::Storage(_) => Self::storage_of(server),
+            _ => None,
+        }
+    }
+
+    /// The storage view of the server that is written as `S2` or `2`.
+    pub fn storage_of(server: &str) -> Option<Self> {
+        let number = server.trim().trim_start_matches(['S', 's']).parse().ok()?;
+        Some(Self::Storage(Some(ServerId(number))))
+    }
+
+    /// The server that a storage view names.
+    pub const fn server(self) -> Option<ServerId> {
+        match self {
+            Self::Storage(server) => server,
+            _ => None,
+        }
     }
 
     pub const fn is_storage(self) -> bool {
@@ -71,6 +92,14 @@ impl StageLayout {
             .into_iter()
             .skip_while(|it| !it.is_like(self))
             .nth(1)
+    }
+}
+
+/// Writes what [`StageLayout::named`] reads.
+impl fmt::Display for StageLayout {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(self.word())?;
+        self.server().map_or(Ok(()), |it| write!(out, " {it}"))
     }
 }
 

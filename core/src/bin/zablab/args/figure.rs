@@ -41,7 +41,10 @@ pub struct FigureOptions {
     pub from: Option<String>,
     /// The view to draw (default: that of the lesson or the script)
     #[arg(long, value_name = "VIEW", value_parser = values::layout(), ignore_case = true)]
-    pub layout: Option<StageLayout>,
+    layout: Option<StageLayout>,
+    /// The server of the storage view; it implies --layout storage
+    #[arg(long, value_name = "N", value_parser = values::storage_of)]
+    server: Option<StageLayout>,
     /// The language: en or zh-CN
     #[arg(long, default_value = "en", value_parser = values::lang)]
     pub lang: Lang,
@@ -57,6 +60,10 @@ pub struct FigureOptions {
 }
 
 impl FigureOptions {
+    pub fn layout(&self) -> Option<StageLayout> {
+        self.server.or(self.layout)
+    }
+
     pub fn kind(&self) -> FigureKind {
         if self.animate {
             FigureKind::Animation
@@ -71,8 +78,10 @@ impl FigureOptions {
         check_svg_name(&self.out)?;
         if self.chart && self.animate {
             Err("choose one of --chart and --animate")
+        } else if self.server.is_some() && self.layout.is_some_and(|it| !it.is_storage()) {
+            Err("only the storage view shows one server; leave out --server or --layout")
         } else if self.kind() == FigureKind::Chart
-            && self.layout.is_some_and(|it| it != StageLayout::Messages)
+            && self.layout().is_some_and(|it| it != StageLayout::Messages)
         {
             Err("a chart shows the messages; for another --layout, use --animate or only --at")
         } else {

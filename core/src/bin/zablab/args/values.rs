@@ -111,6 +111,10 @@ pub fn layout() -> impl TypedValueParser<Value = StageLayout> {
     words.map(|word| StageLayout::named(&word).unwrap_or_default())
 }
 
+pub fn storage_of(server: &str) -> Parsed<StageLayout> {
+    StageLayout::storage_of(server).ok_or("expected a server, such as 2 or S2")
+}
+
 pub fn runs(word: &str) -> Parsed<usize> {
     let runs = word.parse().ok().filter(|runs| (1..=100).contains(runs));
     runs.ok_or("expected a number of runs from 1 to 100")

@@ -93,6 +93,11 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
     }
     let program = whole.parse_leniently(&mut assembly.problems);
     assembly.add_top(top, program.as_ref());
+    if let Some(config) = program.as_ref().map(Program::config) {
+        for section in std::iter::once(&outline.top).chain(&outline.sections) {
+            (section.settings).check_layout_server(&config, &mut assembly.problems);
+        }
+    }
     let drawn = Drawn::read(settings, &mut assembly.problems);
     if assembly.problems.has_error() {
         return Err(assembly.problems.sorted());

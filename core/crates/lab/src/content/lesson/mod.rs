@@ -99,7 +99,7 @@ pub struct Lesson {
     key: Option<String>,
     /// The picture leaves out data trees and counts, for beginners who have not learned about them yet.
     pub(crate) is_bare: bool,
-    pub(crate) layout: StageLayout,
+    pub(crate) layout: Option<StageLayout>,
     /// The layouts that chapters choose for themselves, by the ids of the chapters.
     pub(crate) chapter_layouts: Vec<(String, StageLayout)>,
     /// The znode whose children are the queue of a lock.

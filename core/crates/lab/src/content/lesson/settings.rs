@@ -2,6 +2,7 @@
 
 use super::problem::Problems;
 use zablab_script::scenario::error::nearest;
+use zablab_sim::protocol::Config;
 use zablab_store::base::Text;
 use zablab_view::rules::Rule;
 use zablab_view::stage::StageLayout;
@@ -213,12 +214,27 @@ impl Settings {
         let layout = StageLayout::named(&setting.value);
         if layout.is_none() {
             let what = text!(
-                "Write one of {words}.", "请写以下之一：{words}。";
+                "Write one of {words}. A server may follow the last, as in “storage S2”.",
+                "请写以下之一：{words}。storage 后面可以加服务器，例如“storage S2”。";
                 words = StageLayout::words()
             );
             problems.warn(setting.line, what);
         }
         layout
+    }
+
+    pub(super) fn check_layout_server(&self, config: &Config, problems: &mut Problems) {
+        if let Some(setting) = self.get("layout")
+            && let Some(server) = StageLayout::named(&setting.value).and_then(StageLayout::server)
+            && !config.machines().any(|it| it == server)
+        {
+            let what = text!(
+                "The script has no server {server}. Write one of {all}.",
+                "脚本中没有服务器 {server}。请写以下之一：{all}。";
+                server, all = Text::list(config.machines())
+            );
+            problems.error(setting.line, what);
+        }
     }
 
     pub(super) fn folds_why(&self, problems: &mut Problems) -> bool {
@@ -279,6 +295,6 @@ fn unknown(key: &str, place: SettingScope) -> Text {
 pub(crate) fn layout_setting(layout: StageLayout) -> String {
     match layout == StageLayout::default() {
         true => String::new(),
-        false => format!("layout: {}\n", layout.word()),
+        false => format!("layout: {layout}\n"),
     }
 }

@@ -44,7 +44,7 @@ impl Assembly {
             Some(self.text(pair, |it| it.settings.value("read"))).filter(|it| !it.is_empty());
         self.guide.shuffles = settings.is_on("shuffle", &mut self.problems);
         self.guide.values = self.named(pair, "value");
-        self.lesson.layout = settings.layout(&mut self.problems).unwrap_or_default();
+        self.lesson.layout = settings.layout(&mut self.problems);
         match settings.get("lock") {
             Some(lock) if lock.value.starts_with('/') && !lock.value.ends_with('/') => {
                 self.lesson.lock = Some(lock.value.as_str().into());

@@ -299,7 +299,9 @@ impl Drills {
             return player.status.say(NoticeKind::Limit, why);
         }
         self.current = None;
-        let from = kept.from;
+        let (from, recording) = (kept.from, kept.timeline.recording());
+        let restore = recording.commands[recording.commands_before(from)..].first();
+        player.reader.layout_choice.restore = restore.cloned();
         player.adopt(BranchState::clone(&kept), from, |branch, _| {
             // A branch's name, such as b2, would pass for that of a backup here.
             text!(

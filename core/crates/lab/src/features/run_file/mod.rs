@@ -212,7 +212,7 @@ impl RunFile {
         ));
         own.run.mark_as_run_file();
         own.reader.set_story(true);
-        own.reader.chosen_layout = player.reader.chosen_layout;
+        own.reader.layout_choice = player.reader.layout_choice.clone();
         own.run.branch_mut().index = mem::take(&mut self.index);
         self.swap_timelines(own.run.branch_mut());
         own.recording = Some(Recording {

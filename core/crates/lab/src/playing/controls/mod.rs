@@ -30,11 +30,11 @@ pub(crate) mod task;
 mod writing;
 
 use zablab_sim::world::Command;
-use zablab_view::stage::StageLayout;
 
 use crate::base::notice::NoticeKind;
 use crate::playing::highlight::Highlight;
 use crate::playing::player::{Pace, Player};
+use crate::playing::reader::LayoutChoice;
 use crate::playing::story;
 
 /// Updates everything that depends on the position in the run: the exercise, the stage, the summary of what the reader's command
@@ -153,8 +153,8 @@ pub(crate) fn say_quiet(player: &mut Player) {
     player.status.say(NoticeKind::Done, text);
 }
 
-/// Shows the present moment in the chosen layout, or with `None` in the author's.
-pub(crate) fn switch_layout(player: &mut Player, chosen: Option<StageLayout>) {
+/// Shows the present moment in the chosen layout.
+pub(crate) fn switch_layout(player: &mut Player, chosen: LayoutChoice) {
     match player.pace() {
         Pace::Recording => recording::switch_layout(player, chosen),
         _ => player.switch_layout(chosen),

@@ -4,11 +4,11 @@
 //! leaves time to read while nothing else has happened, hurries while a little has, and skips ahead when it falls far behind.
 
 use zablab_sim::world::Command;
-use zablab_view::stage::StageLayout;
 
 use crate::base::unit::Direction;
 use crate::playing::playback::{PictureTimer, PlayRange, Speed, reading_ms};
 use crate::playing::player::{Player, Recording};
+use crate::playing::reader::LayoutChoice;
 use crate::playing::staging::Staging;
 use crate::playing::story::said_by_engine;
 
@@ -82,8 +82,8 @@ pub(super) fn step(player: &mut Player, direction: Direction, watch: bool) {
     }
 }
 
-pub(super) fn switch_layout(player: &mut Player, chosen: Option<StageLayout>) {
-    player.reader.chosen_layout = chosen;
+pub(super) fn switch_layout(player: &mut Player, chosen: LayoutChoice) {
+    player.reader.layout_choice = chosen;
     let next = player.staging().and_then(Staging::next_move);
     let steps = next.map_or(u64::MAX, |_| player.run.at());
     let (passage, clock) = (state(player).shown, player.clock.clone());

@@ -10,6 +10,7 @@ use super::Player;
 use crate::base::commands::{is_write, of_operation};
 use crate::base::notice::NoticeKind;
 use crate::run::BranchState;
+use crate::run::replays_backup;
 
 impl Player {
     /// Performs commands at the current step, as one undoable edit. If they are refused, a notice says why.
@@ -88,6 +89,11 @@ impl Player {
         }
         if leaves {
             self.reader.note_departure(Some(at), self.here());
+        }
+        let recording = branch.timeline.recording();
+        let mut own = recording.commands[recording.commands_before(at)..].iter();
+        if let Some(restore) = own.find(|it| replays_backup(&it.command)) {
+            self.reader.layout_choice.restore = Some(restore.clone());
         }
         let shown = branch.timeline.len();
         if extends {

@@ -1,29 +1,30 @@
 //! Switches the stage to another layout, without leaving the moment that it shows.
 
+use zablab_sim::history::Beat;
 use zablab_sim::world::End;
 use zablab_view::moves::MovePosition;
 use zablab_view::stage::{Presentation, StageLayout};
 
 use super::{Pace, Player};
 use crate::playing::playback::{PictureTimer, PlayRange};
+use crate::playing::reader::LayoutChoice;
 
 impl Player {
     pub(crate) fn layout(&self) -> StageLayout {
+        self.reader.layout_of(&self.run, self.chapter_of_layout())
+    }
+
+    /// The chapter whose layout the present moment has.
+    fn chapter_of_layout(&self) -> Option<&Beat> {
         let (run, place, at) = (&self.run, self.place(), self.position());
         // Several chapters can stop at one step, each with its own layout.
-        match place
-            .chapters_reached()
-            .pop()
+        let reached = place.chapters_reached().pop();
+        let is_past = at.part > 0 || run.shown() != 0 && at.steps == run.own_start();
+        let mut beats = run.branch().whole().timeline.recording().beats.iter();
+        reached
             .filter(|_| !place.is_on_the_way && run.shown() == 0)
-        {
-            Some(chapter) => self.reader.layout_of(run, Some(chapter)),
-            None => {
-                let is_past = at.part > 0 || run.shown() != 0 && at.steps == run.own_start();
-                self.reader
-                    .layouts(run, &run.branch().whole().timeline)
-                    .at(at.steps + u64::from(is_past))
-            }
-        }
+            .or_else(|| beats.find(|it| at.steps + u64::from(is_past) <= it.at_step))
+            .or_else(|| self.reader.left_chapter(run))
     }
 
     pub(crate) fn shows_clients_view(&self) -> bool {
@@ -67,18 +68,27 @@ impl Player {
         }
     }
 
-    /// What to store when the reader picks this layout. Picking the author's own stores nothing,
-    /// which lets the later chapters choose again.
-    pub(crate) fn choice_for(&mut self, layout: StageLayout) -> Option<StageLayout> {
-        let chosen = self.reader.chosen_layout.take();
-        let authored = self.layout();
-        self.reader.chosen_layout = chosen;
-        (layout != authored).then_some(layout)
+    /// What to store when the reader picks this layout. Picking the author's own stores none, which
+    /// lets the later chapters choose again. A server's tab changes only the server.
+    pub(crate) fn choice_for(&self, layout: StageLayout) -> LayoutChoice {
+        let (mut choice, chapter) = (self.reader.layout_choice.clone(), self.chapter_of_layout());
+        if let Some(server) = layout.server() {
+            choice.tab = Some((server, chapter.cloned()));
+            if self.layout().is_storage() {
+                return choice;
+            }
+        }
+        let authored = self.reader.authored_layout(&self.run, chapter);
+        LayoutChoice {
+            layout: Some(layout).filter(|it| !it.is_like(authored)),
+            restore: None,
+            ..choice
+        }
     }
 
-    pub(crate) fn switch_layout(&mut self, chosen: Option<StageLayout>) {
-        let before = std::mem::replace(&mut self.reader.chosen_layout, chosen);
-        if chosen == before || self.staging().is_none() {
+    pub(crate) fn switch_layout(&mut self, chosen: LayoutChoice) {
+        let before = std::mem::replace(&mut self.reader.layout_choice, chosen);
+        if self.reader.layout_choice == before || self.staging().is_none() {
             return;
         }
         let is_between_stops =

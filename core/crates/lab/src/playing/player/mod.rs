@@ -216,7 +216,7 @@ impl Player {
             let is_sandbox =
                 |it: Option<&Lesson>| it.is_none_or(|it| it.group == Some(Group::Sandbox));
             if !(is_sandbox(before.map(Arc::as_ref)) && is_sandbox(lesson)) {
-                self.reader.chosen_layout = None;
+                self.reader.layout_choice = Default::default();
             }
             let corrected = lesson.and_then(|it| library.lesson(it.corrected.as_ref()?));
             self.beside.offer_corrected(corrected);

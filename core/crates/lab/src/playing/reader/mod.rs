@@ -16,7 +16,6 @@ use std::sync::Arc;
 
 use zablab_sim::history::Beat;
 use zablab_store::base::Text;
-use zablab_view::stage::StageLayout;
 
 use crate::content::group::Group;
 use crate::content::lesson;
@@ -28,6 +27,7 @@ use crate::run::{BranchState, Run};
 use self::activity::LeftAt;
 pub use self::activity::{Activity, ReaderPosition};
 pub(crate) use self::focus::writes_in_spotlight;
+pub(crate) use self::layout::LayoutChoice;
 pub(crate) use self::mode::Mode;
 pub(crate) use self::place::ReaderPlace;
 
@@ -66,8 +66,7 @@ pub(crate) struct ReaderState {
     postponed: Vec<String>,
     task: Option<TaskSession>,
     left_at: Option<LeftAt>,
-    /// The layout of the stage that the reader has chosen instead of the lesson's.
-    pub(crate) chosen_layout: Option<StageLayout>,
+    pub(crate) layout_choice: LayoutChoice,
     /// Whether clients and writes are named as in the panels, instead of as in the lesson.
     pub(crate) uses_script_names: bool,
     /// A summary of what the reader's own commands caused, such as a lost write, as of the last pause.

@@ -7,6 +7,7 @@ use std::ops::Range;
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 use zablab_script::scenario::parse;
 use zablab_sim::world::config::Config;
+use zablab_view::stage::StageLayout;
 
 use super::variant::Variant;
 use crate::content::lesson::claim_span::is_claim;
@@ -148,6 +149,13 @@ impl Rewriter<'_> {
                 let fact = line[key.len()..].trim_start_matches([':', '：']).trim();
                 let unquoted = fact.strip_circumfix('"', '"');
                 format!("{key}: {}", self.command(unquoted.unwrap_or(fact)))
+            }
+            ("lesson", "layout") => {
+                let value = line[key.len()..].trim_matches([':', '：', '"', ' ', '\r']);
+                match StageLayout::named(value).and_then(StageLayout::server) {
+                    Some(it) => format!("{key}: storage S{}", self.variant.number_of(it.0)),
+                    None => line.to_owned(),
+                }
             }
             ("write", "client" | "path" | "data") | ("map", "write" | "compare") => line.to_owned(),
             _ => self.prose(line),

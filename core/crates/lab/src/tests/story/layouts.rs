@@ -9,16 +9,16 @@ use crate::Given;
 use crate::content::lesson::{Lesson, LessonFiles};
 use crate::navigation::{Address, Key, LabOptions, exact_moment};
 
-const COMMANDS: &str = "ensemble servers=3\nuntil quiet\nclient a\nuntil quiet\n\
+pub(super) const COMMANDS: &str = "ensemble servers=3\nuntil quiet\nclient a\nuntil quiet\n\
     a create /x\nuntil quiet\n";
 
-fn script(head: &str) -> Lab {
+pub(super) fn script(head: &str) -> Lab {
     let mut lab = Lab::new(&format!("{head}\n{COMMANDS}")).expect("the script runs");
     lab.ask_questions(true);
     lab
 }
 
-fn lesson(files: LessonFiles) -> Lab {
+pub(super) fn lesson(files: LessonFiles) -> Lab {
     let lesson = Lesson::read(files).expect("the lesson can be read");
     Lab::open_lesson(Arc::new(lesson)).expect("its script runs")
 }
@@ -36,7 +36,7 @@ fn mixed_lesson() -> Lab {
     })
 }
 
-fn in_chapters(lab: &Lab) -> [StageLayout; 3] {
+pub(super) fn in_chapters(lab: &Lab) -> [StageLayout; 3] {
     ["one", "two", "three"].map(|chapter| {
         let mut lab = lab.clone();
         lab.dispatch(Action::SeekBeat(chapter.to_owned()));
@@ -44,11 +44,11 @@ fn in_chapters(lab: &Lab) -> [StageLayout; 3] {
     })
 }
 
-fn follow(lab: &mut Lab, address: &Address) {
+pub(super) fn follow(lab: &mut Lab, address: &Address) {
     LabOptions::named_by(address).apply_when_loaded(lab);
 }
 
-fn link(lab: &Lab) -> Address {
+pub(super) fn link(lab: &Lab) -> Address {
     LabOptions::of(lab).written_into(exact_moment(lab))
 }
 
@@ -76,7 +76,7 @@ fn a_script_names_its_layout_in_any_ordinary_spelling() {
     }
     for layout in StageLayout::ALL {
         let lab = script(&format!("# layout: {}", layout.word()));
-        assert_eq!(lab.layout(), layout);
+        assert!(lab.layout().is_like(layout));
     }
 }
 
@@ -139,6 +139,8 @@ fn a_code_block_and_a_lesson_made_from_a_run_keep_its_layout() {
         for layout in StageLayout::ALL {
             let mut sender = script(head);
             sender.dispatch(Action::Layout(layout));
+            assert!(sender.layout().is_like(layout));
+            let layout = sender.layout();
             if is_own {
                 write(&mut sender);
                 let shown = sender.demonstration().expect("an own run");

@@ -33,6 +33,7 @@ mod sharing;
 mod slides;
 mod splits;
 mod stills;
+mod storage_layout;
 mod suggestions;
 mod unplanned_moves;
 mod what_if_ends;

@@ -17,6 +17,15 @@ fn renumber(text: &str, variant: &str) -> String {
 }
 
 #[test]
+fn the_server_of_a_storage_view_gets_its_new_number() {
+    for server in ["S1", "s1", "1"] {
+        let text =
+            format!("# T\n```lesson\nlayout: storage {server}\n```\n```zab\nuntil quiet\n```\n");
+        assert!(renumber(&text, "213-7").contains("layout: storage S2\n"));
+    }
+}
+
+#[test]
 fn text_in_html_follows_the_new_numbers_but_tags_and_addresses_stay() {
     let text = |n| {
         format!(
