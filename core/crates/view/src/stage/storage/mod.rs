@@ -54,7 +54,7 @@ use focus::UpperBox;
 use heights::{Heights, Room};
 use sheet::{Ink, Sheet};
 use subject::Subject;
-use zablab_sim::history::Timeline;
+
 use zablab_store::base::ServerId;
 use zablab_store::model::Zxid;
 use znodes::Write;
@@ -64,12 +64,6 @@ const LARGEST: (f32, f32) = (1_220.0, 520.0);
 /// From this width on, the rows have their names in a margin.
 const WIDE: f32 = 640.0;
 const MARGIN: f32 = 112.0;
-
-/// The server that the storage view shows unless one is named: the first that a storage command or
-/// a crash names, or else S1.
-pub fn default_storage_server(_: &Timeline) -> ServerId {
-    ServerId(1)
-}
 
 /// The storage picture after the move of a shot.
 pub(super) struct ShotStorage<'a>(Subject<'a>);
