@@ -14,6 +14,7 @@ use crate::teaching::share::{KEEP, kept};
 use crate::teaching::teachers_lesson::{carried, drop_files, still_view};
 
 const FULL_STORAGE: &str = "void (Storage.prototype.setItem = () => { throw new Error('full'); })";
+const OPENED_DISK: &str = "[data-id=opened-disk]:has([data-layout=storage]) .shead h2";
 const RECORD: &str = "localStorage['zablab.progress']";
 
 /// Waits until an element with this text is in the window, and no dialog lies over it.
@@ -168,7 +169,7 @@ fn result(kind: Kind, screen: Screen) -> (&'static str, &'static str) {
         (Kind::Lesson, _) => ("h1", "Week 9"),
         (Kind::RunFile, _) => ("h1", "escape-1.zabrun"),
         (Kind::Script, _) => ("h1", "My script"),
-        (Kind::Disks, _) => ("[data-kind=brought]", "s1"),
+        (Kind::Disks, _) => (OPENED_DISK, "s1"),
     }
 }
 
@@ -245,10 +246,11 @@ fn back_returns_from_dropped_disks_to_the_lesson() {
         let files = Files::new();
         let page = open(&browser, &site, Screen::Article, &files).await;
         drop_on(&page, &[&files.of(Kind::Disks)]).await;
-        sees(&page, "[data-kind=brought]", "s1").await;
+        sees(&page, OPENED_DISK, "s1").await;
         page.value("void history.back()").await;
         page.wait_until("!!document.querySelector('.reading .book')")
             .await;
+        assert_eq!(page.count(OPENED_DISK).await, 0);
     });
 }
 

@@ -79,6 +79,7 @@ impl App {
             Msg::NextLayout => self.show_next_layout(),
             Msg::Select(server) => self.looks.select(server),
             Msg::Inspect(target) => self.inspect(target),
+            Msg::Show(Panel::Disk) => self.show_storage(),
             Msg::Show(panel) => self.looks.show(panel),
             Msg::Highlight(wanted) => {
                 self.looks.choose_highlight(wanted, &session.lab.borrow());
@@ -175,6 +176,18 @@ impl App {
         self.session.place.picture = picture;
         self.prefer(Key::Picture, picture.word());
         self.session.fit_room();
+    }
+
+    /// Shows the selected server's storage on the stage, and its recovery forecast in the Details.
+    fn show_storage(&mut self) {
+        let lab = self.session.lab.borrow();
+        let (frame, selected) = (lab.frame(), self.looks.selected());
+        let row = frame.servers.iter().find(|it| it.id == selected);
+        let server = row.or(frame.servers.first()).map(|it| it.id);
+        self.looks.inspect(server.map(Target::Server), false, &lab);
+        drop(lab);
+        self.show_picture(ServerDisplay::Stage);
+        self.act(Action::Layout(StageLayout::Storage(server)));
     }
 
     /// In the full view, the table stands between the last layout and the first.

@@ -19,7 +19,7 @@ use crate::sources::lesson_source;
 use crate::sources::upload::{self, Picked};
 use crate::teaching::homework::HomeworkRequest;
 use crate::views::book::show_answers;
-use crate::views::panels::Panel;
+use crate::views::panels::{DiskSheet, Panel};
 use crate::widgets::drop::{DropReport, DropSheet, Veil};
 
 pub enum DropMsg {
@@ -69,8 +69,12 @@ impl App {
     }
 
     pub(super) fn drop_view(&self) -> Html {
+        let lab = self.session.lab.borrow();
         html! {
             <>
+                if let Some((view, opened)) = lab.imported().zip(lab.opened_disk()) {
+                    <DiskSheet {view} {opened} />
+                }
                 if let Some(report) = self.drops.report.clone() {
                     <DropSheet {report} number={self.drops.reports} />
                 }

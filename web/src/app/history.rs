@@ -86,6 +86,8 @@ impl App {
 
     pub(super) fn follow_browser(&mut self, address: Address, entry: Option<Entry>) {
         self.forget_postponed_moment();
+        let close = Action::OpenDisk(None);
+        self.session.lab.borrow_mut().dispatch(close);
         self.tell_history(Event::Moved {
             address,
             entry,

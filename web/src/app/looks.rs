@@ -6,7 +6,7 @@ use std::rc::Rc;
 use zablab_lab::{Group, Highlight, Lab, ServerId};
 use zablab_view::Target;
 
-use crate::views::panels::{DiskChoice, Panel, TreeChoice};
+use crate::views::panels::{Panel, TreeChoice};
 
 pub(super) struct Looks {
     selected: ServerId,
@@ -24,8 +24,6 @@ pub(super) struct Looks {
     panel_before: Panel,
     /// The selection in the tree panel, kept while another panel is shown.
     tree: Rc<RefCell<TreeChoice>>,
-    /// The selection in the disk panel.
-    disk: Rc<RefCell<DiskChoice>>,
     /// Whether an invariant was violated at the last update.
     red: bool,
 }
@@ -41,7 +39,6 @@ impl Default for Looks {
             panel: Panel::Caption,
             panel_before: Panel::Caption,
             tree: Rc::default(),
-            disk: Rc::default(),
             red: false,
         }
     }
@@ -105,10 +102,6 @@ impl Looks {
 
     pub(super) fn tree(&self) -> Rc<RefCell<TreeChoice>> {
         Rc::clone(&self.tree)
-    }
-
-    pub(super) fn disk(&self) -> Rc<RefCell<DiskChoice>> {
-        Rc::clone(&self.disk)
     }
 
     /// Opens the inspector on a target, or returns to the previous panel for `None`. In layouts with a single panel,

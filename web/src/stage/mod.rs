@@ -65,6 +65,9 @@ pub(crate) struct Props {
     /// The earliest move to which a heading of the chart leads, or `None` if none does.
     #[prop_or_default]
     pub(crate) seeks_from: Option<MovePosition>,
+    /// Takes a press on another server's tab in the storage view.
+    #[prop_or_default]
+    pub(crate) on_tab: Option<Callback<zablab_lab::ServerId>>,
 }
 
 impl PartialEq for Props {

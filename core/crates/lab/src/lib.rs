@@ -117,7 +117,7 @@ pub use features::backup::risk;
 pub use features::console::{ClientConsole, Completed, ConsoleView};
 pub use features::demonstration::{ActionChapter, Demonstration};
 pub use features::disks::export::{DiskFile, Download};
-pub use features::disks::import::{ImportId, ImportView, USUAL_RELEASE, Unread};
+pub use features::disks::import::{ImportId, ImportView, OpenedDisk, USUAL_RELEASE, Unread};
 pub use lab::{Button, Buttons, ScreenKind, Series, Surroundings};
 pub use lab::{Handout, HandoutChapter, HandoutMap, Lab, RecentMoves};
 pub use playing::beside::{Beside, Parting};

@@ -57,12 +57,18 @@ pub(crate) async fn drop_on(page: &Page, paths: &[&Path]) {
     }
 }
 
+/// Waits for the verdicts, and closes the storage view in which the first disk has opened.
 pub(crate) async fn wait_judged(page: &Page, disks: usize) {
     let all = format!(
         "document.querySelectorAll('[data-kind=brought][data-state]:not([data-state=\"\"])').length === {disks} \
          && document.querySelector('[data-kind=progress]') === null"
     );
     page.wait_until(&all).await;
+    if disks > 0 {
+        page.press("sheet-close", "opened-disk").await;
+        page.wait_until(&format!("{} === null", of("sheet", "opened-disk")))
+            .await;
+    }
 }
 
 /// Presses the download button `id`, and waits until the file `name` appears in the directory `into`.
@@ -131,6 +137,42 @@ fn a_dropped_directory_is_judged_as_the_command_line_judges_it(extent: Extent) {
                     "a control is too small for a thumb"
                 );
             }
+        }
+    });
+}
+
+#[test]
+fn a_dropped_directory_opens_in_the_storage_view_even_if_its_server_cannot_start() {
+    const STORAGE: &str = "!!document.querySelector('dialog[open] [data-layout=storage] svg g')";
+    in_browser(async |site, browser| {
+        let scratch = temp_folder();
+        unpack(&recorded("ensemble.tar.gz"), scratch.path());
+        // Release 3.8.0 does not start from an empty log.
+        fs::write(scratch.path().join("s2/version-2/log.300000100"), []).expect("it is written");
+        for (query, name, verdict) in [
+            ("s=playground-5&ui=story", "s1", "starts at 0x"),
+            ("s=leader-dies&ui=story", "s2", "does not start: "),
+        ] {
+            let page = open_at(&browser, &site, query, "").await;
+            let before = (step(&page).await, digest(&page).await);
+            drop_on(&page, &[&scratch.path().join(name)]).await;
+            page.wait_until(STORAGE).await;
+            assert_eq!(page.text("dialog[open] .shead h2").await, name);
+            let said = page.text("[data-kind=disk-verdict]").await;
+            assert!(said.starts_with(verdict), "{said}");
+            assert_sound(&page, &site).await;
+
+            page.press("opened-disk", "start").await;
+            page.wait_until(&format!(
+                "{} === null && document.activeElement === {}",
+                of("sheet", "opened-disk"),
+                of("import", "use")
+            ))
+            .await;
+            page.press("open-disk", "0").await;
+            page.wait_until(STORAGE).await;
+            assert_eq!((step(&page).await, digest(&page).await), before);
+            page.assert_console_clean().await;
         }
     });
 }

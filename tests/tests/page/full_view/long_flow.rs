@@ -101,7 +101,7 @@ fn from_a_write_over_a_crash_to_another_future_and_its_script() {
         let copied = page.value("window.copied").await;
         let copied = copied.as_str().expect("a text").to_owned();
         assert_eq!(copied, made);
-        page.press("tab", "disk").await;
+        page.press("tab", "tree").await;
         run_script(&page, &copied).await;
         page.wait_until(&format!(
             "document.documentElement.dataset.digest === '{other}'"

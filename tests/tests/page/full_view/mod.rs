@@ -3,7 +3,7 @@
 mod archives;
 mod clients;
 mod console;
-mod disk_pane;
+mod disk_tab;
 pub(crate) mod disks;
 mod faults;
 mod highlights;

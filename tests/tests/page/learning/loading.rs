@@ -17,7 +17,7 @@ fn the_page_loads_quietly_from_its_own_origin_and_breaks_no_accessibility_rule()
             page.count("[data-kind=space-time][data-id=causes]").await,
             1
         );
-        for tab in ["disk", "tree", "ledger"] {
+        for tab in ["vault", "tree", "ledger"] {
             page.press("tab", tab).await;
             let panel = format!("[data-kind=panel][data-id={tab}]");
             assert_eq!(page.count(&panel).await, 1);

@@ -14,6 +14,7 @@ use zablab_core::lab::{
 };
 use zablab_core::storage::{Archiving, Content, FileEvent, RecoverOptions, Unpacking, recover};
 use zablab_core::view::frame::{CellState, Phase, Role, ServerRow};
+use zablab_core::view::stage::StageLayout;
 
 const SCRIPT: &str = "zablab 1
 ensemble servers=3 seed=7
@@ -197,6 +198,36 @@ fn another_release_judges_the_same_disks_otherwise() {
         (shown.profile, zxids(&shown)),
         (Profile::V3_9_4, vec![Some("0x93")])
     );
+}
+
+#[test]
+fn each_of_many_disks_without_myid_opens_in_the_storage_view_and_the_run_stays() {
+    let trace = unpacked(&recorded("standalone.tar.gz"));
+    let copy = |n| {
+        trace.iter().filter_map(move |(path, bytes)| {
+            let name = path.strip_prefix("trace/version-2/")?;
+            Some((format!("copy{n:02}/version-2/{name}"), bytes.clone()))
+        })
+    };
+    let mut lab = at_end(SCRIPT);
+    let before = (lab.frame(), lab.script());
+    bring_files(&mut lab, &Vec::from_iter((0..11).flat_map(copy)));
+    let opened = |lab: &Lab| {
+        let it = lab.opened_disk()?;
+        Some((it.index, it.first, it.shot.layout()))
+    };
+    let storage = |id| StageLayout::Storage(Some(ServerId(id)));
+    assert_eq!(opened(&lab), Some((0, 0, storage(1))));
+    for (index, first, id) in [(8, 0, 9), (10, 9, 2)] {
+        lab.dispatch(Action::OpenDisk(Some(index)));
+        assert_eq!(opened(&lab), Some((index, first, storage(id))));
+    }
+    lab.dispatch(Action::OpenDisk(Some(11)));
+    assert_eq!(opened(&lab), None);
+    lab.dispatch(Action::Judge(Profile::V3_9_4));
+    finish(&mut lab);
+    assert_eq!(opened(&lab), None, "only new disks open by themselves");
+    assert_eq!((lab.frame(), lab.script()), before);
 }
 
 #[test]

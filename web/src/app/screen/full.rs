@@ -24,8 +24,8 @@ use crate::views::help::hints::Hints;
 use crate::views::inspect::{ContextMenu, InspectPanel};
 use crate::views::invariants::invariants;
 use crate::views::panels::{
-    Actions, BreachCard, DiskPanel, Events, FilesPanel, Highlights, Panel, ScriptBox, Tabs,
-    TreePanel, VaultPanel, WritesPanel, caption, sentences,
+    Actions, BreachCard, Events, FilesPanel, Highlights, Panel, ScriptBox, Tabs, TreePanel,
+    VaultPanel, WritesPanel, caption, sentences,
 };
 use crate::views::story::{self, LessonCard};
 use crate::views::transport::{ComparePanel, TransportBar, edits};
@@ -301,7 +301,7 @@ impl FullView<'_> {
     /// while hidden.
     fn inside(&self, panel: Panel, lab: &Lab, frame: &Frame) -> Html {
         match panel {
-            Panel::Caption => Html::default(),
+            Panel::Caption | Panel::Disk => Html::default(),
             Panel::Events => events(lab, frame),
             Panel::Highlights => self.highlights(lab, frame),
             Panel::Script => {
@@ -312,16 +312,6 @@ impl FullView<'_> {
                         notice={lab.notice()}
                         lab={self.moment()}
                         on_link={self.screen.callbacks.link.clone()}
-                    />
-                }
-            }
-            Panel::Disk => {
-                html! {
-                    <DiskPanel
-                        lab={self.moment()}
-                        last={self.looks.disk()}
-                        rows={frame.servers.clone()}
-                        lens={lens(frame)}
                     />
                 }
             }

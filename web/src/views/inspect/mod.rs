@@ -12,6 +12,7 @@
 mod context_menu;
 mod named;
 mod operations;
+mod outlook;
 mod panel;
 mod words;
 

@@ -6,6 +6,7 @@ use zablab_view::Target;
 use zablab_view::inspect::{Citation, Inspection, PastStep, Reason, Row};
 
 use super::operations::operations;
+use super::outlook::Forecast;
 use super::words::{self, Word};
 use crate::base::lab_handle::LabHandle;
 use crate::base::words::instant;
@@ -36,7 +37,7 @@ pub(crate) fn InspectPanel(props: &Props) -> Html {
                 </p>
             </>
         },
-        (Some(target), Some(found)) => shown(&context, target, found, props.step),
+        (Some(target), Some(found)) => shown(&context, target, found, props),
     };
     html! {
         <section
@@ -50,8 +51,8 @@ pub(crate) fn InspectPanel(props: &Props) -> Html {
     }
 }
 
-fn shown(context: &PageContext, target: &Target, found: &Inspection, step: u64) -> Html {
-    let lang = context.lang;
+fn shown(context: &PageContext, target: &Target, found: &Inspection, props: &Props) -> Html {
+    let (lang, step) = (context.lang, props.step);
     html! {
         <>
             <header class="ihead" data-kind="inspected" data-id={kind(target)}>
@@ -68,6 +69,9 @@ fn shown(context: &PageContext, target: &Target, found: &Inspection, step: u64) 
             <div class="iscroll">
                 <div class="icols">
                     { section(Word::Why.get(lang), html! { <ul class="iwhy">{ for found.why.iter().map(|r| reason(context, r)) }</ul> }) }
+                    if let Target::Server(server) = *target {
+                        <Forecast lab={props.lab.clone()} {server} />
+                    }
                     { section(Word::State.get(lang), html! { <dl class="irows">{ for found.rows.iter().map(|r| row(context, r)) }</dl> }) }
                     if !found.offers.is_empty() {
                         { section(Word::Actions.get(lang), operations(context, &found.offers, &Callback::noop())) }
@@ -82,7 +86,7 @@ fn shown(context: &PageContext, target: &Target, found: &Inspection, step: u64) 
     }
 }
 
-fn section(name: &str, inside: Html) -> Html {
+pub(super) fn section(name: &str, inside: Html) -> Html {
     html! {
         <section class="ipart">
             <h3>{ name }</h3>

@@ -12,6 +12,7 @@ pub enum Panel {
     Events,
     Script,
     Highlights,
+    /// This tab has no panel. It opens the storage view and the Details of the selected server.
     Disk,
     Tree,
     Ledger,

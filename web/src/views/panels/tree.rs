@@ -116,7 +116,7 @@ fn chooser(
             if rows.len() > BUTTONS {
                 { server_list(context, server, rows) }
             } else {
-                { server_buttons(context, "tree-server", server, rows) }
+                { server_buttons(context, server, rows) }
             }
             { labelled(context, Word::CompareWith, "compare", options, value, on_pick) }
         </div>
@@ -124,12 +124,7 @@ fn chooser(
 }
 
 /// A button for each server.
-pub(super) fn server_buttons(
-    context: &PageContext,
-    kind: &'static str,
-    server: ServerId,
-    rows: &[ServerRow],
-) -> Html {
+fn server_buttons(context: &PageContext, server: ServerId, rows: &[ServerRow]) -> Html {
     let one = |row: &ServerRow| {
         let id = row.id;
         let down = !row.power.has_memory();
@@ -138,9 +133,9 @@ pub(super) fn server_buttons(
                 type="button"
                 class={classes!(down.then_some("down"))}
                 aria-pressed={(id == server).to_string()}
-                title={(kind == "tree-server").then(|| words::server(context.lang, row))}
+                title={words::server(context.lang, row)}
                 onclick={context.select.reform(move |_| id)}
-                data-kind={kind}
+                data-kind="tree-server"
                 data-id={id.to_string()}
             >
                 { id.to_string() }

@@ -180,6 +180,8 @@ pub enum Action {
     Judge(Profile),
     /// Starts an ensemble from the imported disks. For each server, the list holds the index of its disk, or `None`.
     UseDisks(Vec<Option<usize>>),
+    /// Shows the imported disk with this index in the storage view, or closes that view.
+    OpenDisk(Option<usize>),
     /// Closes the view of the imported disks.
     CloseImport,
     /// Cancels the background work in progress, such as loading a script or importing data directories.

@@ -51,7 +51,7 @@ impl Lab {
 
     /// Performs a user's action. Long operations are only started; see [`Lab::work`].
     pub fn dispatch(&mut self, action: Action) {
-        if let Action::OpenRule(_) = action {
+        if let Action::OpenRule(_) | Action::OpenDisk(_) = action {
             return self.as_usual(action);
         }
         self.player.status.mark_changed();
@@ -327,6 +327,7 @@ impl Lab {
                     self.with_jobs(|jobs, context| jobs.load(context, &script, images, None, None));
                 }
             }
+            Action::OpenDisk(index) => self.imports.open(index),
             Action::CloseImport => self.imports.close(),
 
             Action::Replay(action) => self.replay(action),

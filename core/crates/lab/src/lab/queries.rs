@@ -7,7 +7,7 @@ use std::sync::Arc;
 use zablab_store::base::{ServerId, Text};
 use zablab_store::text;
 use zablab_view::difference::TreeDifference;
-use zablab_view::disk::{DiskView, FileAsk, FileView, OutlookView};
+use zablab_view::disk::OutlookView;
 use zablab_view::figure::FigureMoment;
 use zablab_view::frame::{InvariantView, Zx};
 use zablab_view::inspect::{Inspection, MenuIcon, MenuItem, MenuPage, Offer, Offers};
@@ -33,9 +33,9 @@ use crate::content::task::{Attempt, MenuFilter, Task, TaskView};
 use crate::features::backup::drill::{DrillView, Plan};
 use crate::features::backup::risk;
 use crate::features::backup::risk::Risk;
+use crate::features::disks::export;
 use crate::features::disks::export::{DiskFile, Download};
 use crate::features::disks::import::{ImportView, Imports};
-use crate::features::disks::{self, export};
 use crate::features::editor;
 use crate::features::inspect::{InspectInput, panels};
 use crate::features::run_file::faults;
@@ -500,16 +500,6 @@ impl Lab {
 
     // Disks and backups.
 
-    /// The files of a server's disk, for the disk panel.
-    pub fn disk(&self, server: ServerId) -> Option<DiskView> {
-        disks::listing(&self.player.run, server)
-    }
-
-    /// The requested part of a file on a server's disk.
-    pub fn file(&mut self, server: ServerId, ask: &FileAsk) -> Option<FileView> {
-        self.disks.file(&self.player.run, server, ask)
-    }
-
     /// What the server would recover from its disk if it died or started now.
     pub fn outlook(&mut self, server: ServerId) -> Option<OutlookView> {
         let (is_asking, is_playing) = (self.is_asking(), self.is_playing());
@@ -551,6 +541,11 @@ impl Lab {
     /// The imported disks; none before an import has finished.
     pub fn imported(&self) -> Option<Arc<ImportView>> {
         self.imports.view()
+    }
+
+    /// The imported disk that is shown in the storage view. A finished import opens its first one.
+    pub fn opened_disk(&self) -> Option<crate::OpenedDisk> {
+        self.imports.opened()
     }
 
     /// Whether an import is still reading files or recovering disks.

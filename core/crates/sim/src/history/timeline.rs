@@ -10,7 +10,8 @@ use crate::check::blame::Replay;
 use crate::check::{Monitor, Verdicts};
 use crate::protocol::Config;
 use crate::world::{Command, Refusal, Step, World};
-use zablab_store::base::{Instant, StepId, StepLog};
+use zablab_store::base::{Instant, ServerId, StepId, StepLog};
+use zablab_store::storage::Image;
 
 /// The maximum number of steps between two checkpoints when they are taken. Gaps grow once checkpoints are dropped to save
 /// memory.
@@ -71,14 +72,25 @@ pub struct Moment {
 impl Timeline {
     /// A run that has not begun.
     pub fn new(config: Arc<Config>, keep: Keep) -> Self {
-        let monitor = Monitor::new(&config);
+        Self::starting_in(World::new(config), keep)
+    }
+
+    /// A run without steps whose servers hold these disks, from S1 on. It is only for looking at
+    /// them: unlike `load`, it spares the monitor's pass over each log, and records nothing.
+    pub fn of_disks<'a>(config: Arc<Config>, disks: impl Iterator<Item = &'a Image>) -> Self {
+        let mut world = World::new(config);
+        for (disk, id) in disks.zip(1..) {
+            world.load(ServerId(id), disk);
+        }
+        Self::starting_in(world, Keep::NoHistory)
+    }
+
+    fn starting_in(world: World, keep: Keep) -> Self {
+        let monitor = Monitor::new(world.config());
         let mut timeline = Self {
-            recording: Recording::new(config.clone()),
+            recording: Recording::new(world.config().clone()),
             keep,
-            head: TimelineHead {
-                world: World::new(config),
-                monitor,
-            },
+            head: TimelineHead { world, monitor },
             last: None,
             index: StepIndex::default(),
             checkpoints: Checkpoints::default(),

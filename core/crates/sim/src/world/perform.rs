@@ -18,7 +18,7 @@ use crate::protocol::zab::Peer;
 use crate::protocol::{Input, Timer};
 use zablab_store::base::{ConnId, Duration, Instant, ServerId, SessionId};
 use zablab_store::storage::Unsynced;
-use zablab_store::storage::{Disk, damage, epochs};
+use zablab_store::storage::{damage, epochs};
 
 impl World {
     /// Executes a command as one step. A refused command changes nothing.
@@ -138,13 +138,10 @@ impl World {
             }
             Command::Load { server, image } => {
                 self.server_exists(*server)?;
-                let host = self.host_mut(*server);
-                if host.recovery.is_some() {
+                if self.host(*server).recovery.is_some() {
                     return Err(Refusal::Started(*server));
                 }
-                let files = image.files().iter();
-                let files = files.map(|(name, content)| (name.clone(), content.clone()));
-                host.disk = Disk::holding(files);
+                self.load(*server, image);
             }
             Command::Restart(id) | Command::Start(id) => {
                 self.needs_down(*id)?;

@@ -23,7 +23,7 @@ use crate::protocol::zab::state::{Phase, Status};
 use crate::protocol::{Input, Membership, Outbox};
 use zablab_store::base::{ClientId, Dice, Instant, Mix, ServerId, StepId};
 use zablab_store::model::{Members, Zxid};
-use zablab_store::storage::Disk;
+use zablab_store::storage::{Disk, Image};
 
 /// A whole simulated ensemble at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,6 +87,13 @@ impl World {
             }
         }
         world
+    }
+
+    /// Replaces a server's disk by one that holds the files of an image.
+    pub(crate) fn load(&mut self, server: ServerId, image: &Image) {
+        let files = image.files().iter();
+        let files = files.map(|(name, content)| (name.clone(), content.clone()));
+        self.host_mut(server).disk = Disk::holding(files);
     }
 
     /// The configuration of the run.

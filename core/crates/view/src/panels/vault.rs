@@ -20,8 +20,6 @@ use zablab_store::storage::backup::{BackupTail, CopyOrder, Manifest, ManifestSta
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VaultView {
-    /// The moment that is shown, in microseconds since the start of the run.
-    pub now_us: u64,
     /// The backups, oldest first.
     pub backups: Vec<VaultBackup>,
     /// The backup policy.
@@ -58,10 +56,6 @@ pub struct VaultBackup {
     pub way: Text,
     /// For an incremental backup, the backup that it continues.
     pub parent: Option<String>,
-    /// When the backup was started, in microseconds since the start of the run.
-    pub begun_us: u64,
-    /// When the backup was completed, or else when it last made progress.
-    pub taken_us: u64,
     /// The first transaction in the backup's own files, or `None` if the backup covers the history from the beginning.
     pub from: Option<Zx>,
     /// The last transaction in the backup.
@@ -240,7 +234,6 @@ impl VaultView {
             last: ship.last.to_string(),
         });
         Self {
-            now_us: now.0,
             bytes: vault.bytes(),
             backups: all.iter().map(|(name, b)| view(vault, name, b)).collect(),
             policy,
@@ -274,8 +267,6 @@ fn view(vault: &Vault, name: &Arc<str>, backup: &Backup) -> VaultBackup {
             _ => way(manifest.way),
         },
         parent: manifest.parent.as_ref().map(ToString::to_string),
-        begun_us: backup.begun_at.0,
-        taken_us: backup.taken_at.0,
         from: own.filter(|_| base.is_none()),
         to: backup.zxid.into(),
         snapshot: base.map(|base| (base.zxid.into(), base.fuzzy_to.map(Zx::from))),

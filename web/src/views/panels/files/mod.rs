@@ -4,6 +4,7 @@
 //! disk, and can start a new ensemble from them. It exports the selected server's disk as an archive, or the whole run with
 //! its disks.
 
+mod sheet;
 mod words;
 
 use std::sync::Arc;
@@ -11,8 +12,10 @@ use std::sync::Arc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_lab::{Action, ImportView, Lab, Profile, ServerId};
+use zablab_view::Lang;
 use zablab_view::import::{ImportVerdictView, ImportedDiskView};
 
+pub(crate) use self::sheet::DiskSheet;
 use self::words::Word;
 use super::markup::{element, line, pressing};
 use crate::base::lab_handle::LabHandle;
@@ -188,7 +191,7 @@ fn import_section(
         ["import", "close"],
     );
     let head = html! { <>{ element("span", "svcmp", judged) }{ close }</> };
-    let cards = (view.disks.iter()).map(|disk| card(context, disk, view.disks.len() == 1));
+    let cards = (0..view.disks.len()).map(|at| card(context, view, at));
     let start = context.ask(Action::UseDisks(chosen.clone()));
     html! {
         <>
@@ -204,19 +207,13 @@ fn import_section(
     }
 }
 
-/// The card of one imported disk: whether a server could start from it, the recovery report, and the disk's files. `alone`
-/// is true if no other disk was imported.
-fn card(context: &PageContext, disk: &ImportedDiskView, alone: bool) -> Html {
-    let lang = context.lang;
+/// The card of one imported disk: whether a server could start from it, the recovery report, and
+/// the disk's files.
+fn card(context: &PageContext, view: &ImportView, at: usize) -> Html {
+    let (lang, disk, alone) = (context.lang, &view.disks[at], view.disks.len() == 1);
     let bytes = disk.files.iter().map(|file| file.len).sum();
     let verdict = disk.verdict.as_ref();
-    let class = verdict.map_or("", |it| {
-        if it.starts && !it.must_not_start {
-            "ok"
-        } else {
-            "bad"
-        }
-    });
+    let class = verdict.map_or("", state);
     let rows = disk.files.iter().map(|file| {
         let cells = html! {
             <>
@@ -246,6 +243,15 @@ fn card(context: &PageContext, disk: &ImportedDiskView, alone: bool) -> Html {
             data-state={class}
         >
             { element("h3", "mono", disk.name.clone().into()) }
+            <button
+                type="button"
+                class="btn"
+                onclick={context.ask(Action::OpenDisk(Some(at)))}
+                data-kind="open-disk"
+                data-id={at.to_string()}
+            >
+                { Word::Open.get(lang) }
+            </button>
             if let Some(verdict) = verdict {
                 { findings(context, disk, verdict, alone) }
             }
@@ -270,15 +276,35 @@ fn findings(
     });
     html! {
         <>
-            { line("fverdict", verdict.text.get(lang).to_owned()) }
+            { verdict_line(lang, verdict) }
             { line("znote", words::facts(lang, disk, verdict)) }
+            { warnings(lang, verdict) }
+            { folded(open, Word::Report.get(lang).to_owned(), element("ol", "freport", report.collect())) }
+        </>
+    }
+}
+
+const fn state(verdict: &ImportVerdictView) -> &'static str {
+    match verdict.starts && !verdict.must_not_start {
+        true => "ok",
+        false => "bad",
+    }
+}
+
+fn verdict_line(lang: Lang, verdict: &ImportVerdictView) -> Html {
+    line("fverdict", verdict.text.get(lang).to_owned())
+}
+
+/// What keeps the server out of an ensemble, and what the operator should do.
+fn warnings(lang: Lang, verdict: &ImportVerdictView) -> Html {
+    html! {
+        <>
             if let Some(why) = &verdict.epochs_refused {
                 { line("znote odd", words::epochs_refused(lang, why.get(lang))) }
             }
             if let Some(next) = &verdict.next {
                 { line("znote", words::next(lang, next.get(lang))) }
             }
-            { folded(open, Word::Report.get(lang).to_owned(), element("ol", "freport", report.collect())) }
         </>
     }
 }

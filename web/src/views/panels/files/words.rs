@@ -17,6 +17,10 @@ crate::base::words::words! {
     Length: "length", "长度";
     DataEnds: "data ends", "数据末尾";
     Use: "Start an ensemble from them", "用它们启动集群";
+    Open: "Show its log and snapshots", "查看日志和快照";
+    Directory: "Directory", "目录";
+    ToReport: "Report and files", "报告和文件";
+    ToStart: "Start an ensemble…", "启动集群…";
     Empty: "empty", "空";
     OwnEach: "Each server starts from its own disk and gets the number of its place.", "每台服务器用自己的磁盘启动，编号按位置重写。";
     SameDisk: "Servers with the same disk are copies with the same history, as after a cold restore.",
@@ -81,12 +85,17 @@ pub(super) fn meaning(plan: &[Option<usize>]) -> Vec<Word> {
     said
 }
 
+/// The index and name of each disk, as the options of a picker.
+pub(super) fn names(view: &ImportView) -> Vec<(String, String)> {
+    let disks = view.disks.iter().enumerate();
+    disks
+        .map(|(at, disk)| (at.to_string(), disk.name.clone()))
+        .collect()
+}
+
 /// The picker's options: each disk by name, and "empty".
 pub(super) fn choices(lang: Lang, view: &ImportView) -> Vec<(String, String)> {
-    let disks = view.disks.iter().enumerate();
-    let mut choices: Vec<(String, String)> = disks
-        .map(|(at, disk)| (at.to_string(), disk.name.clone()))
-        .collect();
+    let mut choices = names(view);
     choices.push((String::new(), Word::Empty.get(lang).to_owned()));
     choices
 }

@@ -1,13 +1,12 @@
 //! The vault panel: the backups, whether they are usable, what a disaster would lose, and the restore wizard.
 //!
-//! The vault is the simulated storage for backups. The panel shows the backup policy, the vault's size, a timeline of the
-//! periods that the backups cover, and the list of backups. The restore wizard first tries a restore on copies of the
+//! The vault is the simulated storage for backups. The panel shows the backup policy, the
+//! vault's size and the list of backups. The restore wizard first tries a restore on copies of the
 //! simulation. It then applies the restore in a new branch (a fork of the run).
 //!
 //! All data comes from the lab, and is not computed while the panel is closed.
 
 mod item;
-mod ruler;
 mod vault_words;
 mod wizard;
 
@@ -19,7 +18,6 @@ use zablab_view::inspect::vault_is_ours;
 use zablab_view::vault::{VaultState, VaultView};
 
 use self::item::item;
-use self::ruler::ruler;
 use self::vault_words as words;
 use self::vault_words::Word;
 use self::wizard::Wizard;
@@ -93,7 +91,6 @@ pub(crate) fn VaultPanel(props: &Props) -> Html {
             } else {
                 { head(&context, props, view) }
                 <div class="svscroll">
-                    { ruler(context.lang, view) }
                     { facts(&context, view) }
                     if view.backups.is_empty() {
                         { line("svgone", Word::Empty.get(context.lang)) }

@@ -1,11 +1,8 @@
-//! The data of the disk panel: the files of a server, the parts of one file, and what the server would recover if it restarted
-//! now.
+//! Predicts what a server would recover if it restarted now, by running the real recovery code on
+//! the current bytes of its disk.
 //!
-//! `Lab::disk` lists the names and sizes of the files. `Lab::file` parses one file into parts, fields and raw bytes.
-//! `Lab::outlook` runs the real recovery code on the disk's current bytes.
-//!
-//! A large file takes longer than one screen refresh to parse. The view then reports its progress, and the panel calls again.
-//! Results are cached, and parsing of a file that has grown resumes at its old end.
+//! A large disk takes longer than one screen refresh. The view then reports its progress, and the
+//! page calls again. Results are cached.
 
 pub(crate) mod export;
 pub(crate) mod import;
@@ -17,35 +14,26 @@ use litemap::LiteMap;
 use zablab_sim::protocol::switch::Switch;
 use zablab_sim::world::{Host, World};
 use zablab_store::base::{Gather, ServerId};
-use zablab_store::model::Zxid;
 use zablab_store::storage::epochs::{self, EpochRefusal, Epochs};
 use zablab_store::storage::{
-    Anatomy, Content, Disk, FileKind, FileName, ReadFiles, RecoverOptions, Recovering, Recovery,
-    scan,
+    Content, Disk, FileName, ReadFiles, RecoverOptions, Recovering, Recovery,
 };
-use zablab_view::disk::{
-    DiskView, FileAsk, FileView, Outlook, OutlookView, Pick, RecoveryTrigger, ends_of,
-};
+use zablab_view::disk::{Outlook, OutlookView, RecoveryTrigger, ends_of};
 use zablab_view::machines;
 
 use crate::run::Run;
 
-/// The maximum number of bytes of a file that are parsed in one call.
-const BYTES_PASSED: u64 = 1 << 20;
 /// The maximum number of bytes that the recovery code processes in one call.
 const BYTES_RECOVERED: u64 = 96 << 10;
 /// The largest disk, in bytes, whose recovery is predicted during playback. The prediction is repeated at every step, which would
 /// be too slow for a larger disk.
 const BYTES_PLAYED: u64 = 256 << 10;
-/// The maximum number of parsed files in the cache.
-const KEPT: usize = 12;
 
 type FileContents = BTreeMap<FileName, Content>;
 
-/// Caches parsed files and recovery results, including unfinished ones, which the next call continues.
+/// Caches recovery results, including unfinished ones, which the next call continues.
 #[derive(Default)]
 pub(crate) struct DiskCache {
-    anatomies: LiteMap<(ServerId, FileName), Anatomy>,
     judged: LiteMap<(ServerId, bool), DiskRecovery>,
 }
 
@@ -57,7 +45,7 @@ impl Clone for DiskCache {
 
 impl fmt::Debug for DiskCache {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "DiskCache({} files)", self.anatomies.len())
+        write!(f, "DiskCache({} recoveries)", self.judged.len())
     }
 }
 
@@ -73,35 +61,7 @@ enum RecoveryState {
     Done(Box<Recovery>),
 }
 
-/// The files of a server's disk at the moment shown.
-pub(crate) fn listing(run: &Run, server: ServerId) -> Option<DiskView> {
-    let moment = run.branch().timeline.here()?;
-    DiskView::of(&moment.world, server, moment.step.as_ref())
-}
-
 impl DiskCache {
-    /// Returns the requested part of a file on a server's disk at the current step.
-    pub(crate) fn file(&mut self, run: &Run, server: ServerId, ask: &FileAsk) -> Option<FileView> {
-        let world = &run.branch().timeline.here()?.world;
-        let disk = &host(world, server)?.disk;
-        let name = wanted(disk, ask, listing(run, server)?)?;
-        let content = disk.content(&name)?.clone();
-        let key = (server, name.clone());
-        let anatomies = &mut self.anatomies;
-        let kept = anatomies.remove(&key);
-        let mut anatomy = match kept {
-            Some(kept) => kept.renewed(&content),
-            None => Anatomy::new(name, content),
-        };
-        anatomy.advance(BYTES_PASSED);
-        let view = FileView::of(world, disk, &anatomy, ask);
-        if anatomies.len() >= KEPT {
-            anatomies.clear();
-        }
-        anatomies.insert(key, anatomy);
-        Some(view)
-    }
-
     /// Returns what the server would recover if it crashed or started now. The result holds only the reason for waiting if a
     /// question is unanswered (`is_asking`), if the disk is too large to recover during playback, or if the recovery needs
     /// another call to finish.
@@ -113,7 +73,7 @@ impl DiskCache {
         is_playing: bool,
     ) -> Option<OutlookView> {
         let world = &run.branch().timeline.here()?.world;
-        let host = host(world, server)?;
+        let host = machines::find(world, server)?;
         if is_asking {
             return Some(OutlookView {
                 asking: true,
@@ -146,33 +106,6 @@ impl DiskCache {
             ..OutlookView::default()
         })
     }
-}
-
-fn host(world: &World, server: ServerId) -> Option<&Host> {
-    machines::find(world, server)
-}
-
-/// Chooses the file to show: the requested one, else the log that holds the transaction selected by the user, else the newest
-/// log.
-fn wanted(disk: &Disk, ask: &FileAsk, view: DiskView) -> Option<FileName> {
-    let named = |name: &str| disk.names().into_iter().find(|found| **found == *name);
-    let chosen = ask.choice.file.as_deref().and_then(named);
-    let holding = || match ask.choice.pick {
-        Pick::Transaction(zx) => {
-            let zxid = Zxid((zx.epoch << 32) | i64::from(zx.counter));
-            let logs = scan::log_files(disk).into_iter().rev();
-            let mut older = logs.skip_while(|(first, _)| *first > zxid);
-            older.next().map(|(_, name)| name)
-        }
-        Pick::Newest | Pick::Number(_) => None,
-    };
-    // A file that a power loss has just removed is still listed, but cannot be opened.
-    let newest = || {
-        let logs = view.files.iter().filter(|file| file.kind == FileKind::Log);
-        let mut all = logs.rev().chain(&view.files);
-        all.find_map(|file| named(&file.name))
-    };
-    chosen.or_else(holding).or_else(newest)
 }
 
 fn files(disk: &Disk) -> FileContents {

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use super::meaning::{self, FieldContext, FieldGroup};
+use super::meaning::{self, FieldContext, FieldGroup, Tone};
 use crate::panels::full_view::frame::Zx;
 use zablab_sim::world::World;
 use zablab_store::base::Text;
@@ -115,18 +115,6 @@ pub struct FieldView {
     /// How the field is highlighted.
     pub tone: Tone,
     pub group: FieldGroup,
-}
-
-/// How a field is highlighted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tone {
-    Plain,
-    /// The field is a checksum or an end byte, and it is correct.
-    Good,
-    /// The field is damaged, for example a checksum that does not match.
-    Bad,
-    /// The field is the zxid that identifies the transaction.
-    Key,
 }
 
 /// Whether bytes survive a power loss.

@@ -1,6 +1,5 @@
 //! The texts for the fields of a file: names, explanations and values.
 
-use super::file::Tone;
 use crate::panels::full_view::frame::Zx;
 use crate::words::names::exactly;
 use crate::words::text::packet::error;
@@ -17,9 +16,21 @@ const SHOWN: usize = 48;
 /// A timestamp less than this many milliseconds after the start of the run is shown as seconds since the start, not as a date.
 const SECONDS: i64 = 100_000_000;
 
+/// How a field is highlighted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Tone {
+    Plain,
+    /// The field is a checksum or an end byte, and it is correct.
+    Good,
+    /// The field is damaged, for example a checksum that does not match.
+    Bad,
+    /// The field is the zxid that identifies the transaction.
+    Key,
+}
+
 /// The group of a field. Adjacent fields of one group are shown together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FieldGroup {
+pub(crate) enum FieldGroup {
     /// The framing around a payload: checksum, length and end byte.
     Frame,
     /// The transaction header: session, time and type.
@@ -35,7 +46,7 @@ pub enum FieldGroup {
 }
 
 impl FieldGroup {
-    pub(super) const fn of(name: Name) -> Self {
+    pub(crate) const fn of(name: Name) -> Self {
         match name {
             Name::Magic
             | Name::Format
@@ -55,14 +66,14 @@ impl FieldGroup {
 }
 
 /// The context for describing the fields of one part.
-pub(super) struct FieldContext<'a> {
+pub(crate) struct FieldContext<'a> {
     world: &'a World,
     item: Option<ItemKind>,
     damaged: bool,
 }
 
 impl<'a> FieldContext<'a> {
-    pub(super) fn new(world: &'a World, part: &Part, verdict: &PartStatus) -> Self {
+    pub(crate) fn new(world: &'a World, part: &Part, verdict: &PartStatus) -> Self {
         Self {
             world,
             item: match part.kind {
@@ -105,7 +116,7 @@ impl<'a> FieldContext<'a> {
 }
 
 /// The name of a field: ZooKeeper's own, where it has one.
-pub(super) const fn name(reading: &FieldContext<'_>, field: &Field) -> &'static str {
+pub(crate) const fn name(reading: &FieldContext<'_>, field: &Field) -> &'static str {
     match field.name {
         Name::Magic => "magic",
         Name::Format | Name::Version => "version",
@@ -148,7 +159,7 @@ pub(super) const fn name(reading: &FieldContext<'_>, field: &Field) -> &'static 
 }
 
 /// An explanation of this kind of field.
-pub(super) fn about(reading: &FieldContext<'_>, field: &Field) -> Text {
+pub(crate) fn about(reading: &FieldContext<'_>, field: &Field) -> Text {
     match field.name {
         Name::Magic => text!("what every such file starts with", "此类文件的固定开头"),
         Name::Format => text!("version of the format", "格式版本"),
@@ -215,7 +226,7 @@ pub(super) fn about(reading: &FieldContext<'_>, field: &Field) -> Text {
 }
 
 /// The value of a field in words.
-pub(super) fn meaning(reading: &FieldContext<'_>, field: &Field) -> Text {
+pub(crate) fn meaning(reading: &FieldContext<'_>, field: &Field) -> Text {
     let Value::Number(number) = field.value else {
         return said(&field.value, field);
     };
@@ -265,7 +276,7 @@ fn said(value: &Value, field: &Field) -> Text {
 }
 
 /// How a field is highlighted.
-pub(super) fn tone(reading: &FieldContext<'_>, field: &Field) -> Tone {
+pub(crate) fn tone(reading: &FieldContext<'_>, field: &Field) -> Tone {
     match (&field.value, field.name) {
         (Value::Sum(stored, computed), _) if *stored == i64::from(*computed) => Tone::Good,
         (Value::Flag(true), Name::End) => Tone::Good,
@@ -277,7 +288,7 @@ pub(super) fn tone(reading: &FieldContext<'_>, field: &Field) -> Tone {
 }
 
 /// The numeric value of the first field called `name`.
-pub(super) fn number_in(fields: &[Field], name: Name) -> Option<i64> {
+pub(crate) fn number_in(fields: &[Field], name: Name) -> Option<i64> {
     match fields.iter().find(|field| field.name == name)?.value {
         Value::Number(number) => Some(number),
         _ => None,
@@ -285,7 +296,7 @@ pub(super) fn number_in(fields: &[Field], name: Name) -> Option<i64> {
 }
 
 /// The name of a part and a short summary of its content.
-pub(super) fn title(part: &Part, fields: &[Field]) -> (Text, String) {
+pub(crate) fn title(part: &Part, fields: &[Field]) -> (Text, String) {
     let number = |name| number_in(fields, name);
     let about = fields.iter().find_map(|field| match &field.value {
         Value::Text(path) if path.is_empty() => Some("/".to_owned()),
@@ -317,7 +328,7 @@ pub(super) fn title(part: &Part, fields: &[Field]) -> (Text, String) {
 }
 
 /// Why the parser that recovery uses rejects a part. Empty if the part is valid.
-pub(super) fn verdict(verdict: &PartStatus) -> Text {
+pub(crate) fn verdict(verdict: &PartStatus) -> Text {
     match verdict {
         PartStatus::Whole => Text::default(),
         PartStatus::Torn(1) => text!("torn: only 1 byte is left", "残缺：只有 1 字节"),

@@ -34,6 +34,14 @@ pub(super) fn inspect(
     );
     it.row(text!("on disk", "已落盘"), bytes(file.durable_end()));
     it.row(text!("not on disk yet", "未落盘"), bytes(pending));
+    // A truncation that is not fsynced yet can be undone.
+    let back = file.durable_end().saturating_sub(file.data_end());
+    if durable && back > 0 {
+        it.row(
+            text!("a power loss brings back", "断电后会重现"),
+            bytes(back),
+        );
+    }
     it.row(
         text!("its name is on disk", "文件名已落盘"),
         words::yes_no(durable),

@@ -15,11 +15,10 @@ use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::protocol::{Config, Timer};
 use zablab_sim::world::{End, Host};
 use zablab_store::base::{ServerId, Text};
+use zablab_store::storage::ReadFiles;
 
 /// The maximum number of clients listed.
 const CLIENTS: usize = 16;
-/// The maximum number of log files listed.
-const FILES: usize = 3;
 
 pub(super) fn inspect(id: ServerId, look: &InspectContext<'_>) -> Option<Inspection> {
     let row = look.frame.servers.iter().find(|row| row.id == id)?;
@@ -30,7 +29,7 @@ pub(super) fn inspect(id: ServerId, look: &InspectContext<'_>) -> Option<Inspect
     if let Some(peer) = &host.process {
         memory(&mut it, look, host, peer);
     }
-    disk(&mut it, row, host);
+    disk(&mut it, row, host, look.world.config());
     reason(&mut it, row, look.world.config());
     if let Some(leader) = row.leader.filter(|leader| *leader != id) {
         it.near(
@@ -45,8 +44,7 @@ pub(super) fn inspect(id: ServerId, look: &InspectContext<'_>) -> Option<Inspect
         let text = text!("client {name}", "客户端 {name}"; name);
         it.near(text, Target::Client(client.id));
     }
-    let names = zablab_store::storage::ReadFiles::names(&host.disk);
-    for name in names.iter().rev().take(FILES) {
+    for name in host.disk.names().iter().rev() {
         it.near(
             Text::same(name.to_string()),
             Target::File(id, name.to_string()),
@@ -145,7 +143,7 @@ fn memory(it: &mut Inspection, look: &InspectContext<'_>, host: &Host, peer: &Pe
     }
 }
 
-fn disk(it: &mut Inspection, row: &ServerRow, host: &Host) {
+fn disk(it: &mut Inspection, row: &ServerRow, host: &Host, config: &Config) {
     let disk = &row.disk;
     if let Some(file) = &disk.file {
         it.plain(text!("newest log", "最新日志"), file);
@@ -154,6 +152,17 @@ fn disk(it: &mut Inspection, row: &ServerRow, host: &Host) {
             format!("{} B, {} B", disk.durable, disk.pending),
         );
     }
+    for name in host.disk.names() {
+        let bytes = host.disk.file(&name).map_or(0, |it| it.pending_bytes());
+        let risk = match host.disk.name_is_durable(&name) {
+            false => text!("name not on disk", "文件名未落盘"),
+            true if bytes == 0 || disk.file.as_deref() == Some(&*name) => continue,
+            true => text!("{bytes} B not on disk yet", "{bytes} B 未落盘"; bytes),
+        };
+        it.row(Text::same(name.to_string()), risk);
+    }
+    it.row(Text::same("forceSync"), words::yes_no(config.force_sync))
+        .bad = !config.force_sync;
     let mut bad = |what| it.row(text!("disk", "磁盘"), what).bad = true;
     if disk.full {
         bad(text!("full: writes are refused", "已满：拒绝写入"));

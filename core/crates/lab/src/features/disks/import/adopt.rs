@@ -18,7 +18,7 @@ use crate::features::disks::export::loaded;
 use crate::run::Run;
 
 /// The maximum number of servers that can get a disk.
-const SERVERS_MAX: usize = 9;
+pub(super) const SERVERS_MAX: usize = 9;
 
 impl Imports {
     /// Returns the script of a new ensemble, and the disks that it loads. `plan` holds the index of an imported disk, or
@@ -42,7 +42,8 @@ impl Imports {
             return None;
         }
         let mut images = Images::new();
-        let mut actions = vec![Action::Ensemble(ensemble(disks.len(), shown.profile))];
+        let config = Arc::new(ensemble(disks.len(), shown.profile));
+        let mut actions = vec![Action::Ensemble(config)];
         for (id, disk) in (1..).map(ServerId).zip(&disks) {
             let Some(disk) = disk else { continue };
             let image = named_apart(disk, &known);
@@ -73,12 +74,12 @@ pub(super) fn by_name<'a>(images: impl Iterator<Item = &'a Arc<Image>>) -> Image
     images.map(|it| (it.name.clone(), Arc::clone(it))).gather()
 }
 
-fn ensemble(servers: usize, profile: Profile) -> Arc<Config> {
+pub(super) fn ensemble(servers: usize, profile: Profile) -> Config {
     let voters = u8::try_from(servers).unwrap_or(u8::MAX);
-    Arc::new(Config {
+    Config {
         ensemble: Ensemble::majority(voters, 0),
         ..super::judging::release(profile)
-    })
+    }
 }
 
 /// Renames the image if a different image already has its name.

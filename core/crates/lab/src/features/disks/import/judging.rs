@@ -26,6 +26,8 @@ pub(super) struct HashedDisk {
 #[derive(Debug)]
 pub(super) struct Judging {
     pub(super) goal: Purpose,
+    /// False if the disks are only judged again, by the rules of another release.
+    pub(super) is_new: bool,
     /// The disks that have been hashed, with their verdicts so far.
     pub(super) view: ImportView,
     /// The files of the hashed disks, in the same order as in `view`.
@@ -95,6 +97,7 @@ impl Judging {
         Self {
             total: passes * files.map(Content::data_end).sum::<u64>(),
             goal: found.goal,
+            is_new: true,
             view: ImportView {
                 profile,
                 disks: Vec::new(),
@@ -117,6 +120,7 @@ impl Judging {
         Self {
             total: files.map(Content::data_end).sum(),
             view,
+            is_new: false,
             disks: disks.to_vec(),
             ..Self::new(SortedFiles::default(), profile)
         }

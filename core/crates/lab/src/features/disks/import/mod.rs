@@ -7,11 +7,13 @@
 //! The current run does not change until the disks are used. The caller learns after each chunk whether to continue, because an
 //! import may be cancelled or exceed a limit.
 //!
-//! `sorting` assigns files to servers, `servers` merges separate log directories and checks ids, `judging` hashes and recovers
-//! the disks, and `adopt` writes the script of the new ensemble.
+//! `sorting` assigns files to servers, `servers` merges separate log directories and checks ids,
+//! `judging` hashes and recovers the disks, `opened` draws one of them, and `adopt` writes the
+//! script of the new ensemble.
 
 mod adopt;
 mod judging;
+mod opened;
 mod servers;
 mod sorting;
 
@@ -24,6 +26,8 @@ use zablab_store::storage::FileEvent;
 use zablab_view::import::ImportedDiskView;
 
 use self::judging::{HashedDisk, Judging};
+use self::opened::DiskGroup;
+pub use self::opened::OpenedDisk;
 use self::sorting::{Refused, Sorting};
 use crate::base::notice::{CurrentNotice, NoticeKind};
 use crate::base::work::{Work, WorkKind};
@@ -70,6 +74,9 @@ pub(crate) struct Imports {
     shown: Option<Arc<ImportView>>,
     /// The files of the disks in `shown`.
     disks: Vec<HashedDisk>,
+    opened: Option<OpenedDisk>,
+    /// The picture from which a disk was last opened.
+    group: Option<DiskGroup>,
     /// The disks that were imported in order to restore a saved run.
     restored: Images,
 }
@@ -124,7 +131,7 @@ impl Imports {
         status.set_notice(None);
         status.mark_changed();
         self.begun += 1;
-        self.judging = None;
+        (self.judging, self.opened) = (None, None);
         let id = ImportId(self.begun);
         self.reading = Some(IncomingFiles {
             id,
@@ -172,6 +179,7 @@ impl Imports {
     pub(crate) fn close(&mut self) {
         self.stop();
         (self.shown, self.disks) = (None, Vec::new());
+        (self.opened, self.group) = (None, None);
     }
 
     /// Recovers the imported disks again, by the rules of another ZooKeeper release.
@@ -210,7 +218,9 @@ impl Imports {
         match judging.goal {
             Purpose::Show => {
                 self.shown = Some(Arc::new(judging.view));
-                self.disks = judging.disks;
+                (self.disks, self.group) = (judging.disks, None);
+                let opened = self.opened.take().map(|it| it.index);
+                self.open(opened.or(judging.is_new.then_some(0)));
                 None
             }
             Purpose::Run(script) => Some(Imported::Script(script, named, judging.view.notes)),

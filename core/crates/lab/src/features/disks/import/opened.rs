@@ -1,0 +1,69 @@
+//! Shows an imported disk in the storage view, without starting a server or touching the run.
+
+use std::sync::Arc;
+
+use zablab_sim::history::Timeline;
+use zablab_store::base::ServerId;
+use zablab_view::stage::{Layouts, Overlay, Presentation, Shot, Stage, StageLayout, Story};
+use zablab_view::writes::Notes;
+
+use super::Imports;
+use super::adopt::{SERVERS_MAX, ensemble};
+
+/// The imported disk that the reader looks at.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OpenedDisk {
+    /// Its index in [`super::ImportView::disks`].
+    pub index: usize,
+    /// The index of the disk on the tab of S1. A picture has tabs for nine disks at most.
+    pub first: usize,
+    pub shot: Arc<Shot>,
+}
+
+/// The picture of the disks that share a row of tabs.
+#[derive(Clone, Debug)]
+pub(super) struct DiskGroup {
+    first: usize,
+    still: Shot,
+}
+
+impl Imports {
+    pub(crate) fn opened(&self) -> Option<OpenedDisk> {
+        self.opened.clone()
+    }
+
+    /// Opens the disk with this index, or closes the open one.
+    pub(crate) fn open(&mut self, index: Option<usize>) {
+        self.opened = index.and_then(|index| self.picture(index));
+    }
+
+    /// Only this disk's log is replayed. The files of its group are read once, for all tabs.
+    fn picture(&mut self, index: usize) -> Option<OpenedDisk> {
+        let shown = self.shown.as_ref().filter(|it| index < it.disks.len())?;
+        let first = index - index % SERVERS_MAX;
+        let layout = StageLayout::Storage(Some(ServerId((index - first) as u8 + 1)));
+        self.group.take_if(|it| it.first != first);
+        let group = self.group.get_or_insert_with(|| {
+            let disks = self.disks[first..].iter().take(SERVERS_MAX);
+            let mut config = ensemble(disks.len(), shown.profile);
+            config.stopped = config.machines().collect();
+            let timeline = Timeline::of_disks(Arc::new(config), disks.map(|it| &*it.image));
+            let story = Story {
+                layouts: Layouts {
+                    rest: layout,
+                    ..Layouts::default()
+                },
+                ..Story::default()
+            };
+            let stage = Stage::of(&timeline, &Notes::default(), 0..0, &[], story);
+            let still = stage.still(0, Overlay::default());
+            DiskGroup { first, still }
+        });
+        let shot = group.still.clone().presented(Presentation {
+            layout,
+            ..Presentation::default()
+        });
+        let shot = Arc::new(shot.replayed_to_end());
+        Some(OpenedDisk { index, first, shot })
+    }
+}
