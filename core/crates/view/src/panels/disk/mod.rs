@@ -3,10 +3,7 @@
 //! Nothing is parsed here. The fields, their offsets and the checksum results come from the readers
 //! that recovery uses.
 
-mod file;
 pub(crate) mod meaning;
 mod outlook;
 
-pub(crate) use self::file::{FieldView, FileAsk, FileSelection, FileView, Pick};
-pub(crate) use self::meaning::{FieldGroup, Tone};
 pub use self::outlook::{Outlook, OutlookView, RecoveryTrigger, ends_of};
