@@ -1,6 +1,5 @@
 //! The texts for the fields of a file: names, explanations and values.
 
-pub(crate) use super::file::Tone;
 use crate::panels::full_view::frame::Zx;
 use crate::words::names::exactly;
 use crate::words::text::packet::error;
@@ -17,9 +16,21 @@ const SHOWN: usize = 48;
 /// A timestamp less than this many milliseconds after the start of the run is shown as seconds since the start, not as a date.
 const SECONDS: i64 = 100_000_000;
 
+/// How a field is highlighted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Tone {
+    Plain,
+    /// The field is a checksum or an end byte, and it is correct.
+    Good,
+    /// The field is damaged, for example a checksum that does not match.
+    Bad,
+    /// The field is the zxid that identifies the transaction.
+    Key,
+}
+
 /// The group of a field. Adjacent fields of one group are shown together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FieldGroup {
+pub(crate) enum FieldGroup {
     /// The framing around a payload: checksum, length and end byte.
     Frame,
     /// The transaction header: session, time and type.
