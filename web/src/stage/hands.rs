@@ -5,6 +5,7 @@
 //! tab stop. A mouse or a finger never leaves the focus on them, so that the arrow keys keep driving the lesson.
 
 use std::rc::Rc;
+use std::sync::Arc;
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
@@ -13,12 +14,13 @@ use zablab_lab::map::MapAction;
 use zablab_lab::navigation::Ui;
 use zablab_lab::{Action, Lab, ServerId, Tool, ToolButton};
 use zablab_view::inspect::Operation;
-use zablab_view::stage::Area;
+use zablab_view::stage::{Area, Shot, StoragePress};
 use zablab_view::{Lang, Target};
 
 use super::menu::{MenuChoice, StageMenu, map_entry};
 use super::scroller::{self, Scrolling};
 use super::spots::{Press, Spot, Spots};
+use super::storage::{HeadSlider, PathSearch, head_key};
 use super::whole;
 use crate::base::lab_handle::LabHandle;
 use crate::browser::focus::focus;
@@ -41,6 +43,8 @@ pub(super) struct Props {
     pub(super) tools: Vec<ToolButton>,
     pub(super) scrolling: Option<Scrolling>,
     pub(super) on_chart_scroll: Callback<usize>,
+    pub(super) shot: Arc<Shot>,
+    pub(super) on_storage: Callback<StoragePress>,
 }
 
 /// A menu that is open.
@@ -112,7 +116,7 @@ pub(super) fn Hands(props: &Props) -> Html {
 
     let on_chart_scroll = &props.on_chart_scroll;
     let press = callback!(
-        [open, close, on_chart_scroll, context.act],
+        [open, close, on_chart_scroll, props.on_storage, context.act],
         move |(spot, since, is_pointer): (Spot, f64, bool)| {
             let target = match spot.press {
                 Press::Seek(position) => {
@@ -123,6 +127,12 @@ pub(super) fn Hands(props: &Props) -> Html {
                     close.emit(());
                     return on_chart_scroll.emit(row);
                 }
+                Press::Storage(press) => {
+                    open.set(None);
+                    act.emit(Action::Hold);
+                    return on_storage.emit(press);
+                }
+                Press::Head(_) => return,
                 Press::Menu(..) if open.as_ref().is_some_and(|it| it.key == spot.key) => {
                     return close.emit(());
                 }
@@ -167,9 +177,12 @@ pub(super) fn Hands(props: &Props) -> Html {
     let can_undo =
         props.lab.is_some() && (context.ui.view() == "full" || is_so(Lab::can_undo_own) || is_task);
     let is_lecture = context.ui == Ui::Present && !is_task;
+    let on_focus = props.on_storage.reform(StoragePress::Focus);
     let onkeydown = callback!(
         [
             props.layout,
+            props.shot,
+            on_focus,
             root,
             press,
             current,
@@ -184,6 +197,16 @@ pub(super) fn Hands(props: &Props) -> Html {
                 _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
                 // A lecture keeps the keys that its footer names and that a clicker sends.
                 " " | "ArrowRight" | "ArrowLeft" | "End" if is_lecture => return,
+                _ if let Some(Press::Head(head)) = layout.all.get(stop).map(|it| &it.press)
+                    && let Some(key) = head_key(&key) =>
+                {
+                    on_focus.emit(head.after_key(key));
+                }
+                "Escape" if let Some(closed) = shot.focus().closed() => {
+                    *has_keyboard.borrow_mut() = true;
+                    event.stop_propagation();
+                    on_focus.emit(closed);
+                }
                 _ if let Some(to) = to => {
                     current.set(layout.all.get(to).map(|it| it.key.clone()));
                     focus_thing(&root, to);
@@ -267,6 +290,20 @@ pub(super) fn Hands(props: &Props) -> Html {
     };
     let button = |(at, it): (usize, &Spot)| {
         let onfocus = callback!([current, it.key], move |_| current.set(Some(key.clone())));
+        if let Press::Head(head) = &it.press {
+            return html! {
+                <HeadSlider
+                    key={it.key.clone()}
+                    head={head.clone()}
+                    zoom={props.layout.zoom}
+                    is_tab_stop={at == stop}
+                    {onfocus}
+                    on_focus={&on_focus}
+                >
+                    { rect("outline", it.area) }
+                </HeadSlider>
+            };
+        }
         let thing = it.thing();
         let is_apart = opened
             .and(thing)
@@ -314,6 +351,7 @@ pub(super) fn Hands(props: &Props) -> Html {
         .iter()
         .filter_map(Spot::thing)
         .find(|it| is_of_vault && it.target == Target::Vault)
+        .filter(|_| !props.shot.layout().is_storage())
         .map(|it| it.area.x);
     let mut tools = props.tools.clone();
     let is_open = |server| opened.is_some_and(|it| it.target == Target::Server(server));
@@ -341,6 +379,14 @@ pub(super) fn Hands(props: &Props) -> Html {
                 </svg>
             }
             { scroller::around(props.scrolling.clone(), targets) }
+            if !props.layout.bytes.is_empty() {
+                <svg aria-hidden="true" onmousedown={keep_focus.clone()}>
+                    { for props.layout.bytes.iter().map(body) }
+                </svg>
+            }
+            if let Some(place) = props.layout.search {
+                <PathSearch shot={Arc::clone(&props.shot)} {place} on_focus={&on_focus} />
+            }
             <svg role="none" onmousedown={keep_focus}>
                 { props.layout.buttons.html(&props.tools, opened.is_some(), context.lang, &perform) }
             </svg>

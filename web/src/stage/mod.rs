@@ -18,6 +18,7 @@ pub(crate) mod sandbox;
 mod scroller;
 pub(crate) mod server_table;
 mod spots;
+mod storage;
 pub(crate) mod time;
 
 use std::cell::RefCell;
@@ -27,10 +28,10 @@ use std::sync::Arc;
 use web_sys::Element;
 use yew::prelude::*;
 use zablab_lab::navigation::Ui;
-use zablab_lab::{Lab, ToolButton};
+use zablab_lab::{Action, Activity, Lab, ToolButton};
 use zablab_view::Lang;
 use zablab_view::moves::MovePosition;
-use zablab_view::stage::{Area, Shot, StageLayout, Table, TreeScroll};
+use zablab_view::stage::{Area, Shot, StageLayout, StoragePress, Table, TreeScroll};
 
 use self::drawing::Drawing;
 use self::hands::Hands;
@@ -78,6 +79,18 @@ impl PartialEq for Props {
     }
 }
 
+impl Props {
+    /// The storage view offers a flip or a restore only where the reader may change the run.
+    fn own_shot(&self) -> Arc<Shot> {
+        let can_act =
+            |it: &LabHandle<u64>| it.ask(|lab| !matches!(lab.activity(), Activity::Recording(_)));
+        match self.shot.layout().is_storage() && self.hands.as_ref().is_some_and(can_act) {
+            true => Arc::new(Shot::clone(&self.shot).acting(true)),
+            false => Arc::clone(&self.shot),
+        }
+    }
+}
+
 /// A change that the stage detects after it was rendered.
 pub(crate) enum LayoutChange {
     /// The size of its box may have changed.
@@ -86,6 +99,8 @@ pub(crate) enum LayoutChange {
     Outdated,
     /// The reader has scrolled the tree to this row, or the chart to this column.
     Scrolled(usize),
+    /// The reader has pressed something in the storage view.
+    Storage(StoragePress),
 }
 
 /// The inputs of the last layout, so that the picture is not laid out again while they stay the same.
@@ -110,6 +125,8 @@ pub(crate) struct StageComponent {
     pressables: Option<Rc<Spots>>,
     watcher: Option<SizeObserver>,
     scroll: Option<TreeScroll>,
+    /// The shot of the properties, as the reader has chosen to see it.
+    shot: Arc<Shot>,
     /// The row to which the reader has scrolled during this move.
     first_row: Option<usize>,
 }
@@ -118,8 +135,9 @@ impl Component for StageComponent {
     type Message = LayoutChange;
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Self {
+    fn create(ctx: &Context<Self>) -> Self {
         Self {
+            shot: ctx.props().own_shot(),
             frame: NodeRef::default(),
             svg: NodeRef::default(),
             spacer: NodeRef::default(),
@@ -142,6 +160,28 @@ impl Component for StageComponent {
             }
             LayoutChange::Resized => self.lay_out(ctx),
             LayoutChange::Outdated => true,
+            LayoutChange::Storage(press) => {
+                let page = ctx.link().context::<PageContext>(Callback::noop());
+                let action = match (press, &ctx.props().on_tab) {
+                    (StoragePress::Focus(focus), _) if focus == *self.shot.focus() => return false,
+                    (StoragePress::Focus(focus), _) => {
+                        self.shot = Arc::new(self.shot.focused(focus));
+                        return self.lay_out(ctx);
+                    }
+                    (StoragePress::Tab(id), Some(on_tab)) => {
+                        on_tab.emit(id);
+                        return false;
+                    }
+                    (StoragePress::Tab(id), None) => Action::Layout(StageLayout::Storage(Some(id))),
+                    (StoragePress::Act(operation), _) => {
+                        let watch = page.as_ref().is_some_and(|(page, _)| !page.still);
+                        Action::Act { operation, watch }
+                    }
+                };
+                page.into_iter()
+                    .for_each(|(page, _)| page.act.emit(action.clone()));
+                false
+            }
             LayoutChange::Scrolled(row) if self.scroll.is_some_and(|it| it.first_row == row) => {
                 false
             }
@@ -167,6 +207,16 @@ impl Component for StageComponent {
         };
         if is_next {
             self.first_row = None;
+        }
+        if !Arc::ptr_eq(&props.shot, &old.shot) || props.hands.is_some() != old.hands.is_some() {
+            let (shot, focus) = (props.own_shot(), self.shot.focus());
+            let focus = match () {
+                () if shot.layout() != old.shot.layout() || props.on_tab.is_some() => None,
+                () if shot.shows_moment_of(&old.shot) => Some(focus.clone()),
+                () => Some(focus.after(shot.topic())),
+            };
+            let focus = focus.filter(|it| it != shot.focus());
+            self.shot = focus.map_or_else(|| Arc::clone(&shot), |it| Arc::new(shot.focused(it)));
         }
         true
     }
@@ -197,6 +247,8 @@ impl Component for StageComponent {
                         tools={props.tools.clone()}
                         {scrolling}
                         on_chart_scroll={ctx.link().callback(LayoutChange::Scrolled)}
+                        shot={Arc::clone(&self.shot)}
+                        on_storage={ctx.link().callback(LayoutChange::Storage)}
                     />
                 } else if scrolling.is_some() {
                     { scroller::around(scrolling, html! { <svg aria-hidden="true"></svg> }) }
@@ -209,7 +261,7 @@ impl Component for StageComponent {
                     aria-hidden="true"
                 />
                 <div class="sr">
-                    { table("stage-table", &props.shot.table(props.lang)) }
+                    { table("stage-table", &self.shot.table(props.lang)) }
                     if let Some(requests) = props.shot.requests_table(props.lang) {
                         { table("requests-table", &requests) }
                     }
@@ -261,7 +313,7 @@ impl StageComponent {
         let size = (width.unsigned_abs(), height.unsigned_abs());
         let has_hands = props.hands.is_some();
         let wanted = LaidOut {
-            shot: Arc::clone(&props.shot),
+            shot: Arc::clone(&self.shot),
             size,
             lang: props.lang,
             has_hands,
@@ -279,12 +331,12 @@ impl StageComponent {
             true => lecture_size(&props.shot, size, props.lang),
             false => size,
         };
-        let animation = props.shot.scrolled(drawn, props.lang, self.first_row);
+        let animation = self.shot.scrolled(drawn, props.lang, self.first_row);
         let before = std::mem::replace(&mut self.scroll, animation.scroll());
         let spots = |lab: Option<&Lab>| {
             let seeks_from = props.seeks_from;
             let allowed = Allowed { lab, seeks_from };
-            Spots::of((&props.shot, &animation), size.0, props.lang, allowed)
+            Spots::of((&self.shot, &animation), size.0, props.lang, allowed)
         };
         let spots = match &props.hands {
             Some(lab) => Some(lab.ask(|lab| spots(Some(lab)))),

@@ -2,7 +2,10 @@
 
 use zablab_lab::{Lab, Order};
 use zablab_view::moves::MovePosition;
-use zablab_view::stage::{Animation, Area, ChartControls, Pressable, Shot, StageLayout};
+use zablab_view::stage::{
+    Animation, Area, ChartControls, Pressable, ReplayHead, Shot, StageLayout, StorageControls,
+    StoragePress,
+};
 use zablab_view::{Lang, Target};
 
 use super::buttons::StageButtons;
@@ -28,6 +31,9 @@ pub(super) enum Press {
     Seek(MovePosition),
     /// Scrolls a chart to this value of `first_row`.
     Scroll(usize),
+    Storage(StoragePress),
+    /// The head of the storage view, which is a slider.
+    Head(ReplayHead),
 }
 
 #[derive(Clone, PartialEq)]
@@ -52,6 +58,12 @@ pub(super) struct Spots {
     pub(super) arrows: Vec<(String, String)>,
     /// For a finger, the columns of a chart, each of which offers all its messages.
     pub(super) bodies: Vec<Spot>,
+    /// For a pointer, the single bytes in the storage view.
+    pub(super) bytes: Vec<Spot>,
+    /// The place of the storage view's field for a path.
+    pub(super) search: Option<Area>,
+    /// The pixels per unit of the picture.
+    pub(super) zoom: f32,
     pub(super) is_chart: bool,
     pub(super) hides_vault: bool,
     pub(super) buttons: StageButtons,
@@ -159,7 +171,42 @@ impl Spots {
         if let Some(chart) = chart {
             spots.add_chart(chart, scale, lang, allowed);
         }
+        if let Some(storage) = animation.storage_controls() {
+            spots.add_storage(storage, scale);
+        }
         spots
+    }
+
+    fn add_storage(&mut self, storage: &StorageControls, scale: Scale) {
+        (self.search, self.zoom) = (storage.search.map(|it| scale.exact(it)), scale.zoom);
+        let spot = |(kind, id): (&'static str, &str), name: &str, area, press| Spot {
+            key: format!("{kind}-{id}"),
+            kind,
+            id: id.to_owned(),
+            name: name.to_owned(),
+            area,
+            press,
+            column: 0,
+        };
+        for it in &storage.buttons {
+            let (list, area) = match it.name.is_empty() {
+                true => (&mut self.bytes, scale.exact(it.area)),
+                false => (&mut self.all, scale.roomy(it.area, 0.0)),
+            };
+            list.push(spot(
+                (it.kind, &it.id),
+                &it.name,
+                area,
+                Press::Storage(it.press.clone()),
+            ));
+        }
+        // The head comes last, so that it lies above the others.
+        let head = storage
+            .head
+            .iter()
+            .map(|it| (scale.roomy(it.handle, MARGIN), Press::Head(it.clone())));
+        self.all
+            .extend(head.map(|(area, press)| spot(("replay-head", ""), "", area, press)));
     }
 
     fn add_chart(&mut self, chart: &ChartControls, scale: Scale, lang: Lang, allowed: Allowed) {
@@ -232,7 +279,11 @@ impl Spots {
     }
 
     pub(super) fn find(&self, key: &str) -> Option<&Spot> {
-        self.all.iter().chain(&self.bodies).find(|it| it.key == key)
+        self.all
+            .iter()
+            .chain(&self.bodies)
+            .chain(&self.bytes)
+            .find(|it| it.key == key)
     }
 
     /// A finger cannot aim at one arrow of a chart, so it chooses among all in the column.
@@ -242,11 +293,16 @@ impl Spots {
         bodies.find(|it| it.column == spot.column).unwrap_or(spot)
     }
 
-    /// The index of the Tab stop until the reader chooses another: in a chart, its newest column.
+    /// The index of the Tab stop until the reader chooses another: a chart's newest column, or
+    /// the head of the storage view.
     pub(super) fn first_stop(&self) -> usize {
         match self.is_chart {
             true => self.top_of(self.all.len().saturating_sub(1)),
-            false => 0,
+            false => self
+                .all
+                .iter()
+                .position(|it| matches!(it.press, Press::Head(_)))
+                .unwrap_or(0),
         }
     }
 
@@ -288,7 +344,7 @@ impl Spot {
     pub(super) const fn thing(&self) -> Option<&Pressable> {
         match &self.press {
             Press::Menu(thing, _) => Some(thing),
-            Press::Seek(_) | Press::Scroll(_) => None,
+            _ => None,
         }
     }
 }

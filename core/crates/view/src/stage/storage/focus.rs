@@ -2,6 +2,7 @@
 
 use crate::panels::inspect::Operation;
 use crate::stage::{Area, Pressable};
+use crate::telling::moves::{MoveEvent, MoveTopic};
 use zablab_store::base::ServerId;
 use zablab_store::model::Zxid;
 use zablab_store::storage::FileName;
@@ -107,6 +108,11 @@ impl ReplayHead {
         self.focus.with_head(self.by_key[key as usize])
     }
 
+    /// The reader has let go of the head.
+    pub fn released(&self) -> StorageFocus {
+        StorageFocus { dragged_from: None, ..self.focus.clone() }
+    }
+
     /// The head is being dragged, and has come to this x.
     pub fn dragged_to(&self, x: f32) -> StorageFocus {
         let nearest = |&((left, right), (first, last)): &((f32, f32), (Zxid, Zxid))| {
@@ -143,22 +149,12 @@ impl StorageFocus {
         }
     }
 
-    /// The reader has let go of the head.
+    /// What is left of these choices in the next move. Bytes stay open to show what a flip did.
     #[must_use]
-    pub fn released(&self) -> Self {
-        Self {
-            dragged_from: None,
-            ..self.clone()
-        }
-    }
-
-    /// What is left after the run has moved on. Only open bytes stay, to show what a flip did.
-    #[must_use]
-    pub fn after_move(&self, has_flipped: bool) -> Self {
-        Self {
-            upper: self.upper.clone().filter(|_| has_flipped),
-            ..Self::default()
-        }
+    pub fn after(&self, topic: &MoveTopic) -> Self {
+        let is_of_files = topic.events.iter().all(|it| matches!(it, MoveEvent::Disk | MoveEvent::Wait));
+        let stays = |it: &UpperBox| is_of_files && matches!(it, UpperBox::Bytes(_, PartOfFile::Byte(_)));
+        Self { upper: self.upper.clone().filter(stays), ..Self::default() }
     }
 
     /// What Escape leads to: from bytes or the clock to the tree, and from a trial to the present.

@@ -270,6 +270,12 @@ impl Shot {
         &self.focus
     }
 
+    /// Whether both shots end at the same move of a run, so that a focus fits both.
+    pub fn shows_moment_of(&self, other: &Self) -> bool {
+        let both = self.storage.as_ref().zip(other.storage.as_ref());
+        both.is_some_and(|(own, other)| Arc::ptr_eq(&own.0, &other.0) && own.1 == other.1)
+    }
+
     /// The same moment as the reader has chosen to see it. This replays the log if the head has
     /// moved, so the result is worth keeping.
     #[must_use]

@@ -147,11 +147,14 @@ impl<'a> TrialInput<'a> {
         };
         let (reached, base) = (database.last_zxid, snapshot::zxid_of(file));
         let findings = recovery.report.iter().rev();
-        let mut since_loaded =
-            findings.take_while(|it| !matches!(it, Finding::SnapshotLoaded { .. }));
-        let is_fuzzy = since_loaded.any(
-            |it| matches!(it, Finding::SnapshotDigestNeverMet { zxid } if !zxid.is_epoch_start()),
-        );
+        let findings = findings.take_while(|it| !matches!(it, Finding::SnapshotLoaded { .. }));
+        let flaw = findings.clone().find_map(|it| match it {
+            Finding::SnapshotDigestNeverMet { zxid } if !zxid.is_epoch_start() => Some(Obstacle::FuzzyRange),
+            Finding::DigestMismatch { .. } => Some(Obstacle::WrongDigest),
+            Finding::SnapshotDigestDiffers { zxid, .. } if *zxid == reached => Some(Obstacle::WrongDigest),
+            _ => None,
+        });
+        let flaw = flaw.or(trial_outcome(&recovery, true).err().map(|_| Obstacle::WrongDigest));
         let asked = (stop, source.cloned());
         let (source, restored) = match source {
             Some(own @ ReplaySource::Backup(name)) => {
@@ -168,11 +171,8 @@ impl<'a> TrialInput<'a> {
             base: Some((source, base)),
             tree: Some(database.tree.clone()),
             obstacle: obstacle.or((reached < stop).then_some(Obstacle::Gap)),
-            restore: match trial_outcome(&recovery, true) {
-                _ if is_fuzzy => Err(Obstacle::FuzzyRange),
-                Ok(_) => Ok(Operation::RestoreTo(reached, restored)),
-                Err(_) => Err(Obstacle::WrongDigest),
-            },
+            restore: flaw.map_or(Ok(Operation::RestoreTo(reached, restored)), Err),
+,
         }
     }
 }
