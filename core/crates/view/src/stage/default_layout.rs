@@ -25,7 +25,7 @@ fn commands(timeline: &Timeline) -> impl Iterator<Item = &Command> {
 const fn is_of_storage(command: &Command) -> bool {
     matches!(
         command,
-        Command::Snapshot(_)
+        Command::Snapshot(_, _)
             | Command::Purge { .. }
             | Command::Disk { .. }
             | Command::Wipe(_)

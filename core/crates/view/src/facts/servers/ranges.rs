@@ -66,14 +66,6 @@ impl ZxidRanges {
         )
     }
 
-    /// The single zxids, newest first.
-    pub(crate) fn descending(&self) -> impl Iterator<Item = Zxid> {
-        self.0
-            .iter()
-            .rev()
-            .flat_map(|it| (it.0.0..=it.1.0).rev().map(Zxid))
-    }
-
     pub(crate) fn count(&self) -> u64 {
         self.0.iter().map(|it| it.1.0.abs_diff(it.0.0) + 1).sum()
     }

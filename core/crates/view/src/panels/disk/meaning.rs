@@ -28,43 +28,6 @@ pub(crate) enum Tone {
     Key,
 }
 
-/// The group of a field. Adjacent fields of one group are shown together.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum FieldGroup {
-    /// The framing around a payload: checksum, length and end byte.
-    Frame,
-    /// The transaction header: session, time and type.
-    Head,
-    /// The zxid of the transaction.
-    Zxid,
-    /// The content of the transaction or item.
-    Body,
-    /// Digest of the tree.
-    Digest,
-    /// Bytes without a meaning.
-    Blank,
-}
-
-impl FieldGroup {
-    pub(crate) const fn of(name: Name) -> Self {
-        match name {
-            Name::Magic
-            | Name::Format
-            | Name::DbId
-            | Name::Checksum
-            | Name::Length
-            | Name::End
-            | Name::Seal
-            | Name::Slash => Self::Frame,
-            Name::Session | Name::Cxid | Name::Time | Name::Type => Self::Head,
-            Name::Zxid => Self::Zxid,
-            Name::Digest => Self::Digest,
-            Name::Packed | Name::Zeros | Name::Rest => Self::Blank,
-            _ => Self::Body,
-        }
-    }
-}
-
 /// The context for describing the fields of one part.
 pub(crate) struct FieldContext<'a> {
     world: &'a World,

@@ -198,8 +198,6 @@ impl Route {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Track {
     route: Route,
-    /// Whether x and y of `route` are swapped, so that it begins and ends horizontally.
-    is_turned: bool,
 }
 
 impl Track {
@@ -212,38 +210,21 @@ impl Track {
                 lane: y,
                 radius: 9.0,
             },
-            is_turned: false,
-        }
-    }
-
-    /// Horizontally to `x`, up or down, and horizontally to `to`.
-    pub(crate) const fn beside(from: Point, x: f32, to: Point) -> Self {
-        Self {
-            is_turned: true,
-            ..Self::along(point(from.y, from.x), x, point(to.y, to.x))
-        }
-    }
-
-    const fn placed(&self, at: Point) -> Point {
-        if self.is_turned {
-            point(at.y, at.x)
-        } else {
-            at
         }
     }
 
     pub(crate) fn points(&self) -> Vec<Point> {
-        self.route.points().map(|it| self.placed(it)).collect()
+        self.route.points().collect()
     }
 
     /// The point after this fraction of the way.
     pub(crate) fn at(&self, share: f32) -> Point {
-        self.placed(self.route.at(self.route.length() * share))
+        self.route.at(self.route.length() * share)
     }
 
     /// The direction in which the way ends, as a vector of length 1.
     pub(crate) fn heading(&self) -> Point {
-        self.placed(point(0.0, (self.route.to.y - self.route.lane).signum()))
+        point(0.0, (self.route.to.y - self.route.lane).signum())
     }
 }
 

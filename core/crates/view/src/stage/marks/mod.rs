@@ -26,7 +26,7 @@ mod transfer;
 mod tree;
 mod vault;
 
-pub(crate) use backup::{backup_name, backup_words, state_word as backup_state};
+pub(crate) use backup::{BackupWords, backup_name, backup_words, state_word as backup_state};
 pub(crate) use client::{client_status, name_staleness};
 pub(crate) use delays::delay_words;
 pub(crate) use pile::Pile;

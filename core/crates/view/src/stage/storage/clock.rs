@@ -20,7 +20,7 @@ impl Subject<'_> {
     /// The labels of the two spans, each with its longest form first.
     pub(super) fn cost_words(&self, disaster: &Disaster, lang: Lang) -> [Vec<String>; 2] {
         let (cost, n) = (&disaster.cost, disaster.cost.lost.len());
-        let time = |it: Duration| self.shot.outline.label(&measured(it), lang);
+        let time = |it: Duration| measured(it);
         let writes = match n {
             1 => lang.pick("1 write", "1 次写入").to_owned(),
             _ => say!(lang, "{n} writes", "{n} 次写入"; n),

@@ -110,7 +110,10 @@ impl ReplayHead {
 
     /// The reader has let go of the head.
     pub fn released(&self) -> StorageFocus {
-        StorageFocus { dragged_from: None, ..self.focus.clone() }
+        StorageFocus {
+            dragged_from: None,
+            ..self.focus.clone()
+        }
     }
 
     /// The head is being dragged, and has come to this x.
@@ -152,9 +155,16 @@ impl StorageFocus {
     /// What is left of these choices in the next move. Bytes stay open to show what a flip did.
     #[must_use]
     pub fn after(&self, topic: &MoveTopic) -> Self {
-        let is_of_files = topic.events.iter().all(|it| matches!(it, MoveEvent::Disk | MoveEvent::Wait));
-        let stays = |it: &UpperBox| is_of_files && matches!(it, UpperBox::Bytes(_, PartOfFile::Byte(_)));
-        Self { upper: self.upper.clone().filter(stays), ..Self::default() }
+        let is_of_files = topic
+            .events
+            .iter()
+            .all(|it| matches!(it, MoveEvent::Disk | MoveEvent::Wait));
+        let stays =
+            |it: &UpperBox| is_of_files && matches!(it, UpperBox::Bytes(_, PartOfFile::Byte(_)));
+        Self {
+            upper: self.upper.clone().filter(stays),
+            ..Self::default()
+        }
     }
 
     /// What Escape leads to: from bytes or the clock to the tree, and from a trial to the present.

@@ -10,6 +10,7 @@ use crate::stage::layout::geometry::area;
 use crate::stage::marks::Layer;
 use crate::stage::svg::TextAnchor;
 use zablab_store::model::Zxid;
+use zablab_store::storage::ReadFiles;
 
 impl Sheet<'_> {
     pub(super) fn draw_notes(&mut self) {
@@ -20,21 +21,30 @@ impl Sheet<'_> {
             self.count_records();
         }
         let (disk, server) = (self.heights.disk, subject.server);
-        let (accepted, current) = (server.accepted, server.current);
-        let texts = match subject.activity.raised_from {
-            Some(old) => vec![format!("epoch e{old} → e{current}")],
-            None if subject.shot.outline.has_epochs && !subject.disk.snapshots.is_empty() => {
-                vec![
-                    format!("acceptedEpoch {accepted}, currentEpoch {current}"),
-                    format!("epoch {current}"),
-                ]
+        let (accepted, current, files) = (server.accepted, server.current, &subject.disk.files);
+        let is_at_risk = |name: &&str| files.file(name).is_some() && !files.name_is_durable(name);
+        let at_risk = ["currentEpoch", "acceptedEpoch"]
+            .into_iter()
+            .find(is_at_risk);
+        let (texts, ink) = match (subject.activity.raised_from, at_risk) {
+            (Some(old), _) => (
+                vec![format!("epoch e{old} → e{current}")],
+                Ink::COPY.strong(),
+            ),
+            _ if !subject.shot.outline.has_epochs || files.names().is_empty() => return,
+            (None, Some(name)) => {
+                let epoch = if name == "currentEpoch" {
+                    current
+                } else {
+                    accepted
+                };
+                let text = say!(self.lang, "{name} {epoch}, name not on disk", "{name} {epoch}，文件名未落盘"; name, epoch);
+                (vec![text], Ink::WARM)
             }
-            None => Vec::new(),
-        };
-        let ink = if subject.activity.raised_from.is_some() {
-            Ink::COPY.strong()
-        } else {
-            Ink::QUIET
+            (None, None) => {
+                let long = format!("acceptedEpoch {accepted}, currentEpoch {current}");
+                (vec![long, format!("epoch {current}")], Ink::QUIET)
+            }
         };
         for y in [disk.bottom() - 14.0, disk.y + 13.0] {
             if self

@@ -7,8 +7,8 @@ use super::words::{self, snapshot_state};
 use crate::Lang;
 use crate::facts::servers::log_index::RecordDamage;
 use crate::stage::facts::state::RecordLook;
-use crate::stage::facts::vault::BackupFacts;
-use crate::stage::marks::{backup_words, role_words};
+
+use crate::stage::marks::role_words;
 use crate::stage::{Table, words as stage_words};
 use zablab_store::model::Zxid;
 
@@ -146,14 +146,7 @@ impl Subject<'_> {
         }
         let backups = &self.scene.state.vault.backups;
         for backup in &backups[backups.len().saturating_sub(ROWS_MAX)..] {
-            let said = backup_words(
-                &BackupFacts {
-                    status: self.status_of(backup),
-                    ..backup.clone()
-                },
-                outline,
-                lang,
-            );
+            let said = self.backup_words(backup, lang);
             let lines = [said.kind, said.range, said.size, said.status].into_iter();
             add(
                 &said.name,

@@ -149,12 +149,18 @@ impl<'a> TrialInput<'a> {
         let findings = recovery.report.iter().rev();
         let findings = findings.take_while(|it| !matches!(it, Finding::SnapshotLoaded { .. }));
         let flaw = findings.clone().find_map(|it| match it {
-            Finding::SnapshotDigestNeverMet { zxid } if !zxid.is_epoch_start() => Some(Obstacle::FuzzyRange),
+            Finding::SnapshotDigestNeverMet { zxid } if !zxid.is_epoch_start() => {
+                Some(Obstacle::FuzzyRange)
+            }
             Finding::DigestMismatch { .. } => Some(Obstacle::WrongDigest),
-            Finding::SnapshotDigestDiffers { zxid, .. } if *zxid == reached => Some(Obstacle::WrongDigest),
+            Finding::SnapshotDigestDiffers { zxid, .. } if *zxid == reached => {
+                Some(Obstacle::WrongDigest)
+            }
             _ => None,
         });
-        let flaw = flaw.or(trial_outcome(&recovery, true).err().map(|_| Obstacle::WrongDigest));
+        let flaw = flaw.or(trial_outcome(&recovery, true)
+            .err()
+            .map(|_| Obstacle::WrongDigest));
         let asked = (stop, source.cloned());
         let (source, restored) = match source {
             Some(own @ ReplaySource::Backup(name)) => {
@@ -172,7 +178,6 @@ impl<'a> TrialInput<'a> {
             tree: Some(database.tree.clone()),
             obstacle: obstacle.or((reached < stop).then_some(Obstacle::Gap)),
             restore: flaw.map_or(Ok(Operation::RestoreTo(reached, restored)), Err),
-,
         }
     }
 }

@@ -8,10 +8,11 @@ use super::snapshots::STUB;
 use super::subject::Subject;
 use super::words;
 use super::znodes::{paths_below, value_in};
+use crate::Lang;
 use crate::panels::inspect::target::Target;
 use crate::stage::facts::vault::{BackupFacts, BackupStatus};
 use crate::stage::layout::geometry::{Area, area, point};
-use crate::stage::marks::{Layer, backup_state, backup_words};
+use crate::stage::marks::{BackupWords, Layer, backup_state, backup_words};
 use crate::stage::svg::TextAnchor;
 use zablab_store::base::Order;
 use zablab_store::model::Zxid;
@@ -34,6 +35,12 @@ pub(super) fn chains<'a>(subject: &Subject<'a>) -> Vec<Vec<&'a BackupFacts>> {
 }
 
 impl Subject<'_> {
+    pub(super) fn backup_words(&self, backup: &BackupFacts, lang: Lang) -> BackupWords {
+        let mut shown = backup.clone();
+        shown.status = self.status_of(backup);
+        backup_words(&shown, &self.shot.outline, lang)
+    }
+
     /// What the picture says of a backup. That it lacks a parent is a conclusion.
     pub(super) fn status_of(&self, backup: &BackupFacts) -> BackupStatus {
         match &backup.status {
@@ -234,14 +241,7 @@ impl Sheet<'_> {
     fn name_backup(&mut self, backup: &BackupFacts, bar: Area) {
         let (subject, lang, key) = (self.subject, self.lang, format!("backup/{}", backup.name));
         let status = subject.status_of(backup);
-        let said = backup_words(
-            &BackupFacts {
-                status: status.clone(),
-                ..backup.clone()
-            },
-            &subject.shot.outline,
-            lang,
-        );
+        let said = subject.backup_words(backup, lang);
         let (ink, status_ink) = match status {
             BackupStatus::Deleted => (Ink::STRUCK, Ink::QUIET),
             BackupStatus::Verified => (Ink::COPY.strong(), Ink::GOOD),

@@ -64,7 +64,7 @@ impl Write<'_> {
             let changes = bodies
                 .iter()
                 .filter(|it| !matches!(it, TxnBody::Check { .. } | TxnBody::SetAcl { .. }));
-            changes.flat_map(|body| {
+            changes.flat_map(move |body| {
                 body.paths().into_iter().map(move |path| Write {
                     zxid: record.zxid(),
                     path,
