@@ -283,22 +283,26 @@ impl<'a> Axis<'a> {
             .chain(wishes.breaks.iter().take(1).map(|it| [*it; 2]))
             .chain(newest.take(TRIES).map(|it| [it.rank; 2]))
             .chain(wishes.breaks.iter().map(|it| [*it; 2]))
-            .chain(singles());
+            .map(|it| (it, 0.0))
+            // The names of the files matter more than further values.
+            .chain(singles().map(|it| (it, wishes.stack / 2.0)));
         let mut cuts = vec![0, self.len()];
         cuts.dedup();
-        for split in splits {
+        let is_stack = |ranks: &Range<u64>| ranks.end - ranks.start > 1;
+        let stacks =
+            |cells: &[(Range<u64>, f32)]| cells.iter().filter(|it| is_stack(&it.0)).count() as f32;
+        for (split, spare) in splits {
             let mut more = [&cuts[..], &split].concat();
             more.order();
             more.dedup();
-            if total(&cells(&more)) <= room {
+            let cells = cells(&more);
+            if total(&cells) + spare * stacks(&cells) <= room {
                 cuts = more;
             }
         }
         // The stacks get what is left, since their labels and their files' names can be long.
         let mut cells = cells(&cuts);
-        let is_stack = |ranks: &Range<u64>| ranks.end - ranks.start > 1;
-        let stacks = cells.iter().filter(|it| is_stack(&it.0)).count();
-        let spare = (room - total(&cells)) / stacks.max(1) as f32;
+        let spare = (room - total(&cells)) / stacks(&cells).max(1.0);
         cells
             .iter_mut()
             .filter(|it| is_stack(&it.0))

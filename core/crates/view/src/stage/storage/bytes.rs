@@ -22,7 +22,7 @@ use zablab_store::storage::ReadFiles;
 
 /// The heights of the title and of a row of fields.
 const TITLE: f32 = 29.0;
-const ROW: f32 = 53.0;
+const ROW: f32 = 49.0;
 /// The most bytes that are drawn of one field.
 const BYTES_MAX: u64 = 16;
 
@@ -35,9 +35,14 @@ struct FieldBox {
     width: f32,
 }
 
-/// The height that the bytes need in a picture of this width.
-pub(super) fn bytes_height(width: f32) -> f32 {
-    TITLE + ROW * if width < 600.0 { 3.0 } else { 2.0 }
+/// The least height of the bytes in a picture of this width, and the height that they want.
+pub(super) fn bytes_height(width: f32) -> Range<f32> {
+    let rows = match width {
+        ..600.0 => 3.0..5.0,
+        ..900.0 => 1.0..3.0,
+        _ => 2.0..2.0,
+    };
+    TITLE + ROW * rows.start..TITLE + ROW * rows.end
 }
 
 impl Sheet<'_> {
@@ -89,7 +94,7 @@ impl Sheet<'_> {
         }
         let boxes = self.boxes(part, &open);
         let used = boxes.last().map_or(1, |it| it.row + 1) as f32;
-        let pitch = ((upper.height - TITLE) / used).min(ROW + 10.0);
+        let pitch = ((upper.height - TITLE) / used).min(ROW + 14.0);
         for it in &boxes {
             self.draw_field(
                 part,
@@ -124,7 +129,7 @@ impl Sheet<'_> {
     }
 
     const fn byte_width(&self) -> f32 {
-        self.size * 1.5
+        self.size * 1.42
     }
 
     /// Lets the boxes flow into rows.
@@ -136,7 +141,7 @@ impl Sheet<'_> {
             let meaning = self
                 .font(Ink::STRONG)
                 .width(&field.meaning)
-                .min(if field.is_wrong { 200.0 } else { 76.0 });
+                .min(if field.is_wrong { 200.0 } else { 64.0 });
             let width = match run[0] {
                 true => {
                     (field.at.end - field.at.start).min(BYTES_MAX) as f32 * self.byte_width() + 6.0
@@ -252,7 +257,7 @@ impl Sheet<'_> {
         let meaning = self.font(ink).shortened(place.width - 2.0, &field.meaning);
         self.text(
             &format!("{key}/meaning"),
-            line(place.bottom() + 8.5),
+            line(place.bottom() + self.size * 0.58),
             &[meaning],
             ink,
         );

@@ -9,7 +9,7 @@ use crate::facts::servers::files::{SnapshotFile, SnapshotState};
 use crate::facts::servers::ranges::ZxidRanges;
 use crate::stage::default_storage_server;
 use crate::stage::facts::scene::{Activity, DiskActivity, Scene};
-use crate::stage::facts::state::{RecordLook, Server};
+use crate::stage::facts::state::{RecordLook, Server, ShownRole};
 use crate::telling::moves::{Move, MoveEvent, MoveKind, RecoveryPart};
 use zablab_sim::check::DisasterCost;
 use zablab_sim::history::Timeline;
@@ -276,7 +276,12 @@ impl DiskPast {
                 loaded().map(|it| (it, last))
             }
             None if starts => loaded().zip(applied),
-            None => self.replay.take().filter(|it| Some(it.1) == applied),
+            // A start from a snapshot alone is old news once the server serves.
+            None => self.replay.take().filter(|(file, reached)| {
+                let role = scenes[0].state.servers[nth].role;
+                let serves = matches!(role, ShownRole::Leader | ShownRole::Follower);
+                Some(*reached) == applied && (!serves || snapshot::zxid_of(file) < *reached)
+            }),
         };
     }
 }

@@ -89,7 +89,7 @@ impl<'a> ShotStorage<'a> {
     pub(super) fn min_height(&self, width: f32) -> f32 {
         let points_at = |word| self.0.story().points_at(self.0.scene.steps, word);
         let upper = match () {
-            () if points_at(Story::BYTES) => Some(bytes::bytes_height(width)),
+            () if points_at(Story::BYTES) => Some(bytes::bytes_height(width).start),
             () => points_at(Story::CLOCK).then_some(clock::CLOCK_HEIGHT),
         };
         let [room, _] = Room::around(&self.0);
@@ -149,7 +149,7 @@ impl<'a> Sheet<'a> {
                 UpperBox::Tree if subject.trial.is_some() => 72.0,
                 UpperBox::Tree => 0.0,
                 UpperBox::Clock => clock::CLOCK_HEIGHT,
-                UpperBox::Bytes(..) => bytes::bytes_height(size.0),
+                UpperBox::Bytes(..) => bytes::bytes_height(size.0).end,
             },
         );
         if heights.upper.height < least {
@@ -161,7 +161,11 @@ impl<'a> Sheet<'a> {
             axis: Axis::of(&subject),
             heights,
             lang,
-            size: if size.0 >= 760.0 { 13.0 } else { 12.0 },
+            size: match size {
+                (1_000.0.., 420.0..) => 14.0,
+                (760.0.., _) => 13.0,
+                _ => 12.0,
+            },
             is_wide,
             has_controls,
             delay: 0.0,
@@ -255,7 +259,7 @@ fn draw(mut sheet: Sheet<'_>) -> Sheet<'_> {
     } else {
         sheet.note(
             "disk/name",
-            (0.0..disk.right() - 8.0, disk.y + 11.0, TextAnchor::End),
+            (0.0..disk.right() - 14.0, disk.y + 11.0, TextAnchor::End),
             &name,
             Ink::STRONG,
         );

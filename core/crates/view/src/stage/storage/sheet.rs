@@ -192,6 +192,15 @@ impl Sheet<'_> {
         let found = self.text(key, place, texts, ink);
         self.taken.truncate(texts_only);
         self.taken.extend(found);
+        // A guide or the head may pass behind it.
+        let below_tape = self.heights.tape.bottom()..self.heights.disk.bottom();
+        if let Some(place) = found.filter(|it| below_tape.contains(&it.y)) {
+            self.plain(
+                &format!("{key}/back"),
+                (Layer::Token, place.inset(-3.0, -1.0)),
+                "exception",
+            );
+        }
         found
     }
 

@@ -321,13 +321,11 @@ impl Sheet<'_> {
                 }
                 () => ("znode znode-in-snapshot", Ink::PLAIN, ""),
             };
-            let words = self.words(
-                &words::znode(path, &value_in(tree, path).unwrap_or_default()),
-                ink,
-                160.0,
-            );
+            let value = value_in(tree, path).unwrap_or_default();
+            let [long, short] = words::znode(path, &value);
+            let words = self.words(&[long, short, value], ink, self.room_below(zxid, file.zxid));
             let Some(place) = self
-                .free_place((zxid, file.zxid), words.font.width(&words.text) + 16.0, row)
+                .free_place((zxid, file.zxid), words.font.width(&words.text) + 11.0, row)
                 .filter(|_| !words.text.is_empty())
             else {
                 continue;
@@ -404,12 +402,12 @@ impl Sheet<'_> {
                 lang.pick("missed", "漏了").to_owned(),
             ],
             Ink::WARM,
-            130.0,
+            self.room_below(write.zxid, begins),
         );
         let own = format!("{key}/missed/{}", write.zxid);
         let place = self.free_place(
             (write.zxid, begins),
-            words.font.width(&words.text) + 16.0,
+            words.font.width(&words.text) + 11.0,
             row,
         );
         if let Some(place) = place.filter(|_| self.area_of(&own).is_none()) {
@@ -423,6 +421,12 @@ impl Sheet<'_> {
             .data = Some(("missed", id, ""));
             self.tie(&own, write.zxid, place, "storage-tie storage-hole");
         }
+    }
+
+    /// The width for a text below a record. In the fuzzy range, the next record needs its own.
+    fn room_below(&self, zxid: Zxid, begins: Zxid) -> f32 {
+        let own = self.axis.span_of(zxid).filter(|_| zxid > begins);
+        own.map_or(160.0, |it| (it.end - it.start - 15.0).clamp(48.0, 160.0))
     }
 
     /// Joins a znode in the fuzzy range to its record.

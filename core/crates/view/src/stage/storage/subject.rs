@@ -195,7 +195,10 @@ impl<'a> Subject<'a> {
         match (self.trial, self.focus.head) {
             (Some(_), Some(head)) if self.is_replay_postponed() => Some(head),
             (Some(trial), _) => Some(trial.reached),
-            _ => self.replay().map(|it| it.reached).or(self.disk.applied),
+            _ => self
+                .replay()
+                .map(|it| it.reached)
+                .or(self.tree().and(self.disk.applied)),
         }
     }
 
@@ -219,8 +222,16 @@ impl<'a> Subject<'a> {
         match (self.trial, &self.scene.rebuild) {
             (Some(trial), _) => trial.tree.as_ref(),
             (None, Some(rebuild)) => rebuild.tree.as_ref(),
+            (None, None) if self.has_read_nothing() => None,
             (None, None) => self.server.tree.as_ref(),
         }
+    }
+
+    /// Whether the server's process has begun, but has not loaded a snapshot yet.
+    fn has_read_nothing(&self) -> bool {
+        self.server.role.is_starting()
+            && self.past.replay.is_none()
+            && self.disk.applied <= Some(Zxid::ZERO)
     }
 
     /// The snapshot from which the shown replay has begun.

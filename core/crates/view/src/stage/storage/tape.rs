@@ -456,7 +456,7 @@ impl Sheet<'_> {
             _ => vec![
                 words::range((first, last)).english(subject.shot.outline.zxids()),
                 format!("…{}", self.zxid(last)),
-                "…".to_owned(),
+                format!("…{}", last.counter()),
             ],
         };
         let lines = vec![self.words(&numbers, number_ink, room), value];
@@ -524,8 +524,14 @@ impl Sheet<'_> {
     /// Lifts a record that awaits its fsync above the disk, if there is room. Returns its place.
     fn float(&mut self, key: &str, slot: Area, is_last: bool) -> Area {
         let (gap, lang) = (self.heights.gap(), self.lang);
-        let height = slot.height.min(gap.height - 10.0);
-        let place = area(slot.x, gap.center().y - height / 2.0, slot.width, height);
+        // The head's handle reaches into the gap.
+        let height = slot.height.min(gap.height - 13.0);
+        let place = area(
+            slot.x,
+            gap.center().y + 3.5 - height / 2.0,
+            slot.width,
+            height,
+        );
         if height < 31.0 || self.taken.iter().any(|it| it.overlaps(place)) {
             return slot;
         }

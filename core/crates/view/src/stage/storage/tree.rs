@@ -17,7 +17,6 @@ const ZNODES_MAX: usize = 24;
 const WIDTH_MAX: f32 = 220.0;
 /// A log with more records than this gets a field to look for a path.
 const SEARCH_FROM: u64 = 30;
-const PILL: f32 = 24.0;
 const NOTE: f32 = 17.0;
 
 impl Sheet<'_> {
@@ -293,7 +292,7 @@ impl Sheet<'_> {
 
     /// Fills the rows with the most relevant znodes, each with its width, and then sorts them.
     fn rows_of<'z>(&self, all: &'z [ShownZnode], room: Area) -> Vec<Vec<(&'z ShownZnode, f32)>> {
-        let has_notes = room.height >= PILL + NOTE;
+        let has_notes = room.height >= self.pill_height() + NOTE;
         let width = |it: &ShownZnode| {
             let note = self
                 .subject
@@ -305,7 +304,7 @@ impl Sheet<'_> {
                 .min(WIDTH_MAX)
                 .min(room.width)
         };
-        let most = ((room.height / (PILL + NOTE)) as usize).max(1);
+        let most = ((room.height / (self.pill_height() + NOTE)) as usize).max(1);
         let fill = |znodes: &[&'z ShownZnode]| {
             let mut rows: Vec<Vec<(&ShownZnode, f32)>> = Vec::new();
             for it in znodes.iter().map(|it| (*it, width(it))) {
@@ -329,6 +328,14 @@ impl Sheet<'_> {
         tries.find(|it| it.len() <= most).unwrap_or_default()
     }
 
+    const fn pill_height(&self) -> f32 {
+        if self.heights.upper.height >= 120.0 {
+            30.0
+        } else {
+            24.0
+        }
+    }
+
     fn pill_width(&self, znode: &ShownZnode) -> f32 {
         let [long, _] = words::znode(&znode.path, znode.value.as_deref().unwrap_or_default());
         self.font(Ink::STRONG).width(&long) + 22.0
@@ -337,25 +344,32 @@ impl Sheet<'_> {
     fn draw_row(&mut self, row: &[(&ShownZnode, f32)], room: Area, is_only: bool) {
         let needed: f32 = row.iter().map(|it| it.1).sum();
         let spare = ((room.width - needed) / row.len() as f32).min(64.0);
-        let note = if room.height >= PILL + NOTE {
+        let note = if room.height >= self.pill_height() + NOTE {
             NOTE
         } else {
             0.0
         };
         let twig = if is_only {
-            (room.height - PILL - note - 4.0).clamp(0.0, 30.0)
+            (room.height - self.pill_height() - note - 4.0).clamp(0.0, 30.0)
         } else {
             0.0
         };
-        let top = room.center().y - (PILL + note - twig) / 2.0;
+        let top = room.center().y - (self.pill_height() + note - twig) / 2.0;
         let root = Some(point(room.center().x, top - twig + 4.0)).filter(|_| twig >= 18.0);
         let mut x = room.center().x - (needed + spare * row.len() as f32) / 2.0;
         let mut placed: Vec<(&str, Area)> = Vec::new();
         for (znode, width) in row {
             let slot = x..x + width + spare;
             x = slot.end;
-            let center = point((slot.start + slot.end) / 2.0, top + PILL / 2.0);
-            let place = Area::around(center, self.pill_width(znode).min(width - 8.0), PILL);
+            let center = point(
+                (slot.start + slot.end) / 2.0,
+                top + self.pill_height() / 2.0,
+            );
+            let place = Area::around(
+                center,
+                self.pill_width(znode).min(width - 8.0),
+                self.pill_height(),
+            );
             let is_above = |it: &&(&str, Area)| {
                 znode
                     .path

@@ -173,8 +173,8 @@ impl Sheet<'_> {
         let status = subject.status_of(backup);
         let (class, snapshot) = match status {
             BackupStatus::Deleted => ("storage-deleted", ""),
-            BackupStatus::Copying(_) => ("storage-backup snapshot-open", "snapshot"),
-            BackupStatus::Complete | BackupStatus::Verified => ("storage-backup", "snapshot"),
+            BackupStatus::Copying(_) => ("storage-backup snapshot-open", "storage-saved"),
+            BackupStatus::Complete | BackupStatus::Verified => ("storage-backup", "storage-saved"),
             BackupStatus::Needs {
                 is_refused: false, ..
             } => ("record record-grey", ""),
@@ -200,7 +200,8 @@ impl Sheet<'_> {
             let part = Area {
                 width: saved.min(bar.width),
                 ..bar
-            };
+            }
+            .inset(1.0, 1.0);
             let id = format!("{}/{}", backup.name, file.name);
             self.plain(&format!("{key}/snapshot"), (Layer::Record, part), snapshot)
                 .data = Some(("backup-snapshot", id, ""));

@@ -128,11 +128,9 @@ impl Subject<'_> {
             self.records_after(head, LATER_MAX),
             self.replayed_snapshot(),
         );
-        let writing = self
-            .disk
-            .snapshots
-            .last()
-            .filter(|it| it.state == SnapshotState::Writing);
+        let is_in_progress =
+            |it: &&SnapshotFile| it.state == SnapshotState::Writing || it.fuzzy_to == Some(head);
+        let writing = self.disk.snapshots.last().filter(is_in_progress);
         let fuzzy = replayed
             .or(writing)
             .map(|it| self.fuzzy_records(it))
@@ -279,7 +277,8 @@ impl Notes<'_> {
             return Some(match saved.stat.mzxid {
                 it if it < node.stat.mzxid => ZnodeNote::CopiedThenChanged,
                 it if it > file.zxid => ZnodeNote::ChangedThenCopied,
-                _ => ZnodeNote::Copied,
+                _ if file.state == SnapshotState::Writing => ZnodeNote::Copied,
+                _ => return None,
             });
         }
         if subject
