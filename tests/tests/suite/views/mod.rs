@@ -16,6 +16,8 @@ mod stage_members;
 mod stage_motion;
 mod stage_named;
 mod stage_pictures;
+mod stage_storage;
+mod stage_storage_truth;
 mod stage_summaries;
 mod stage_vault;
 mod stage_votes;

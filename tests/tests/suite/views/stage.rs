@@ -173,7 +173,7 @@ pub(super) fn can_be_read(shot: &Shot, size: (u32, u32), lang: Lang) -> Result<(
 
 /// Checks that no label covers another, leaves the picture or is too small, that the SVG groups have unique keys, and that
 /// the animation takes no longer than playback allows for it.
-fn check_layout(
+pub(super) fn check_layout(
     shot: &Shot,
     animation: &Animation,
     (width, height): (u32, u32),

@@ -23,10 +23,9 @@ impl Names {
     /// A server stands out by its name square. All of its records would leave nothing to recede.
     pub(super) fn cover(&self, group: &SvgGroup, stage: &Animation) -> bool {
         let id = attribute(group, "data-id");
-        let of_backup = group
-            .key
-            .strip_prefix("vault/")
-            .and_then(|it| it.split('/').next());
+        let of_backup = ["vault/", "backup/"]
+            .iter()
+            .find_map(|it| group.key.strip_prefix(it)?.split('/').next());
         let is_named = match attribute(group, "data-kind") {
             "server" | "client" | "file" => self.has(id),
             "entry" => self.has(id) || self.has(attribute(group, "data-zxids")),

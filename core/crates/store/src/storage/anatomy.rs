@@ -172,32 +172,6 @@ impl Anatomy {
         anatomy
     }
 
-    /// Switches to a new `content` of the file. In a log, the records in the unchanged prefix are not scanned again.
-    #[must_use]
-    pub fn renewed(mut self, content: &Content) -> Self {
-        let same = self.content.same_until(content);
-        if same == content.len() && same == self.content.len() {
-            return self;
-        }
-        let kept = self.ends().take_while(|end| *end <= same).count();
-        let is_record = |(_, kind): &(u64, PartKind)| matches!(kind, PartKind::Record(_));
-        let records = self.starts[..kept].iter().rposition(is_record);
-        let whole = records.map_or(0, |last| last + 1);
-        let Some(end) = self.ends().nth(whole.wrapping_sub(1)) else {
-            return Self::new(self.name, content.clone());
-        };
-        match LogFile::open(self.name.clone(), content.clone()) {
-            Ok(mut log) if self.kind == FileKind::Log => {
-                log.go_to(end);
-                self.starts.truncate(whole);
-                self.content = content.clone();
-                self.work = AnatomyPhase::Log(log);
-                self
-            }
-            _ => Self::new(self.name, content.clone()),
-        }
-    }
-
     /// Scans about `bytes` more bytes, and returns true when all parts are known.
     pub fn advance(&mut self, bytes: u64) -> bool {
         let until = self.done().saturating_add(bytes);
@@ -257,21 +231,6 @@ impl Anatomy {
         self.starts
             .partition_point(|(start, _)| *start <= offset)
             .checked_sub(1)
-    }
-
-    /// The index of the record with this zxid. If there are several, the last one is returned.
-    pub fn record_of(&self, zxid: Zxid) -> Option<usize> {
-        let wanted = PartKind::Record(Some(zxid));
-        self.starts.iter().rposition(|(_, kind)| *kind == wanted)
-    }
-
-    /// The index of the last record, even an incomplete one, or of the first part if there are no records. `None` if no part
-    /// is known.
-    pub fn newest(&self) -> Option<usize> {
-        let is_record =
-            |(_, kind): &(u64, PartKind)| matches!(kind, PartKind::Record(_) | PartKind::Cut);
-        let records = self.starts.iter().rposition(is_record);
-        records.or(self.len().checked_sub(1).map(|_| 0))
     }
 
     /// The fields of a part, and the result of reading it.
@@ -435,11 +394,6 @@ impl Anatomy {
             Err(corrupt) if is_epoch => PartStatus::Damaged(corrupt.why),
             _ => PartStatus::Whole,
         }
-    }
-
-    fn ends(&self) -> impl Iterator<Item = u64> + '_ {
-        let next = self.starts.iter().skip(1).map(|(start, _)| *start);
-        next.chain([self.done()])
     }
 }
 

@@ -551,11 +551,6 @@ impl<'a> FileRef<'a> {
         self.0.pending_bytes()
     }
 
-    /// The parts of `range` that were written but are not yet durable, sorted and without overlaps.
-    pub fn pending_within(self, range: &Range<u64>) -> Vec<Range<u64>> {
-        self.0.pending_within(range)
-    }
-
     /// Reads bytes from the page cache.
     pub fn read(self, range: Range<u64>) -> Vec<u8> {
         self.0.seen.read(range)

@@ -10,7 +10,7 @@ use rpds::QueueSync;
 use super::Unsynced;
 use super::content::Content;
 use super::write_back::CONTENT_AFTER;
-use crate::base::{Dice, Instant, Order};
+use crate::base::{Dice, Instant};
 
 /// Identifies a file independently of its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -152,28 +152,6 @@ impl Inode {
 
     pub(super) fn pending_bytes(&self) -> u64 {
         self.pending.iter().map(|p| p.change.weight()).sum()
-    }
-
-    /// The parts of `range` that were written but are not yet durable, sorted and without overlaps.
-    pub(super) fn pending_within(&self, range: &Range<u64>) -> Vec<Range<u64>> {
-        let written = self.pending.iter().filter_map(|p| match &p.change {
-            FileChange::Write { offset, bytes } if p.change.weight() > 0 => {
-                let end = offset + bytes.len() as u64;
-                let part = range.start.max(*offset)..range.end.min(end);
-                (part.start < part.end).then_some(part)
-            }
-            _ => None,
-        });
-        let mut parts: Vec<Range<u64>> = written.collect();
-        parts.order_by_key(|part| part.start);
-        let mut merged: Vec<Range<u64>> = Vec::new();
-        for part in parts {
-            match merged.last_mut() {
-                Some(last) if part.start <= last.end => last.end = last.end.max(part.end),
-                _ => merged.push(part),
-            }
-        }
-        merged
     }
 
     /// Makes all changes up to `upto` durable. If no change stays pending, `durable` becomes a cheap clone of `seen`.

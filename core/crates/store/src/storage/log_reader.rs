@@ -222,11 +222,6 @@ impl LogFile {
         Some(found.record.zxid())
     }
 
-    /// Seeks to the start of a record.
-    pub(crate) const fn go_to(&mut self, offset: u64) {
-        self.offset = offset;
-    }
-
     /// Skips the record at the current offset, without verifying its checksum or decoding its body.
     pub fn pass(&mut self) -> Result<Result<Passed, StopWhy>, Corrupt> {
         let (payload, ended) = match self.frame(self.offset)? {

@@ -2,7 +2,8 @@
 
 use super::animation::Animation;
 use super::draw::{
-    RecordBox, Shape, SnapshotShape, StageIcon, TextBox, VoteFields, ZnodeCard, ZnodeShape,
+    RecordBox, Shape, SnapshotShape, StageIcon, TextBox, Tile, TileTrim, VoteFields, ZnodeCard,
+    ZnodeShape,
 };
 use super::facts::state::RecordLook;
 use super::layout::geometry::{Area, area, point};
@@ -30,9 +31,12 @@ enum Meaning {
     GivenUp,
     Wrong,
     Missing,
+    Replayed,
+    NotReplayed,
     Snapshot,
     OpenSnapshot,
     FuzzySnapshot,
+    FuzzyRange,
     EmptySnapshot,
     DamagedSnapshot,
     Backup,
@@ -95,6 +99,11 @@ impl Meaning {
                 "pale top: writes that it may lack",
                 "顶部浅色：快照未必包含的写入",
             ),
+            Self::FuzzyRange => {
+                lang.pick("writes that the snapshot may lack", "快照未必包含的写入")
+            }
+            Self::Replayed => lang.pick("replayed record", "已重放的记录"),
+            Self::NotReplayed => lang.pick("record that is not replayed", "不重放的记录"),
             Self::EmptySnapshot => lang.pick("snapshot of the empty tree", "空树的快照"),
             Self::Ephemeral => lang.pick("ephemeral znode", "临时节点"),
             Self::ChangedZnode => lang.pick("znode that changed last", "最近变化的 znode"),
@@ -125,6 +134,22 @@ impl Meaning {
                 RecordLook::Torn => Self::Damaged,
                 RecordLook::Stray | RecordLook::Displaced => Self::Wrong,
                 _ => return Self::of(&mark.shape),
+            },
+            // The storage view labels its other boxes itself.
+            Shape::Tile(tile) => match (mark.data.as_ref().map(|it| it.0), tile.class) {
+                (_, "storage-fuzzy") => Self::FuzzyRange,
+                (_, "highlight") => Self::Subject,
+                (Some("entry"), class) => match class.trim_prefix("record record-") {
+                    "volatile" => Self::NotOnDisk,
+                    "durable" => Self::OnDisk,
+                    "committed" | "settled" => Self::Committed,
+                    "committed record-floats" => Self::CommittedInMemory,
+                    "gone" => Self::Gone,
+                    "replayed" => Self::Replayed,
+                    "grey" => Self::NotReplayed,
+                    _ => return None,
+                },
+                _ => return None,
             },
             Shape::Snapshot(file) if file.class == "snapshot-open" => Self::OpenSnapshot,
             Shape::Snapshot(file) if file.class.is_empty() && file.fuzzy > 0.0 => {
@@ -327,6 +352,11 @@ fn sample(shape: Shape) -> (Shape, Area) {
             root: point(0.0, 0.0),
             is_saved: false,
             ..znode
+        }),
+        Shape::Tile(tile) => Shape::Tile(Tile {
+            lines: Vec::new(),
+            trim: TileTrim::Plain,
+            ..tile
         }),
         Shape::Bubble(_, class) => Shape::Bubble(String::new(), class),
         Shape::Link {

@@ -3,7 +3,7 @@
 
 use super::super::log_reader::{LogFile, StopWhy};
 use super::super::snapshot;
-use super::{Server, create_txn};
+use super::Server;
 use crate::base::{Dice, rng::Subject};
 use crate::model::{Acl, Request, request::CreateMode};
 use crate::seeds;
@@ -113,10 +113,12 @@ fn a_log_is_a_header_records_and_zeros() {
     assert_eq!(kinds.first(), Some(&PartKind::Header));
     assert_eq!(kinds.last(), Some(&PartKind::Zeros));
     let zxid = server.records[1].zxid();
-    let number = anatomy.record_of(zxid).expect("the second record");
-    let part = anatomy.part(number).expect("it is a part");
+    let part = anatomy.part(2).expect("the second record");
     let (fields, verdict) = anatomy.dissect(&part);
-    assert_eq!((number, verdict), (2, PartStatus::Whole));
+    assert_eq!(
+        (part.kind, verdict),
+        (PartKind::Record(Some(zxid)), PartStatus::Whole)
+    );
     assert_eq!(field(&fields, Name::Zxid).value, Value::Number(zxid.0));
     assert_eq!(field(&fields, Name::Path).value, Value::Text("/a".into()));
     assert_eq!(
@@ -135,7 +137,8 @@ fn a_flipped_bit_a_torn_tail_and_a_lost_end_byte_are_told_apart() {
     let mut server = furnished();
     let (name, log) = log_of(&server);
     let whole = anatomy(&name, &log, u64::MAX);
-    let last = whole.newest().expect("a last record");
+    // The header is part 0.
+    let last = server.records.len();
     let at = whole.part(last).expect("it is a part").at;
     let verdict = |disk: &Disk, number: usize| {
         let anatomy = anatomy(&name, content(disk, &name), u64::MAX);
@@ -243,31 +246,6 @@ fn any_damage_leaves_every_byte_with_one_name() {
         let bytes = Content::from(&bytes[..]);
         assert_covers(&anatomy("snapshot.9", &bytes, dice.between(1, 500)));
     }
-}
-
-#[test]
-fn a_file_that_has_grown_is_read_on_and_one_that_has_changed_is_read_anew() {
-    let mut server = furnished();
-    let (name, before) = log_of(&server);
-    let kept = anatomy(&name, &before, u64::MAX);
-    for op in server.log.append(&create_txn(40, "/later")) {
-        server.disk.apply(&op).expect("the disk has space");
-    }
-    let after = content(&server.disk, &name).clone();
-    for (old, new) in [(&before, &after), (&after, &before)] {
-        let old = anatomy(&name, old, u64::MAX);
-        let mut renewed = old.renewed(new);
-        while !renewed.advance(64) {}
-        assert_covers(&renewed);
-        assert_eq!(parts(&renewed), parts(&anatomy(&name, new, u64::MAX)));
-    }
-    let mut renewed = kept.renewed(&before);
-    assert!(renewed.advance(0), "nothing has changed, nothing is read");
-    let mut changed = before.clone();
-    changed.write(20, b"x");
-    let mut renewed = renewed.renewed(&changed);
-    while !renewed.advance(u64::MAX) {}
-    assert_eq!(parts(&renewed), parts(&anatomy(&name, &changed, u64::MAX)));
 }
 
 #[test]

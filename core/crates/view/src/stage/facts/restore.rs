@@ -67,7 +67,6 @@ pub(crate) struct Rebuild {
     pub(crate) failure: Option<NotRestorable>,
     /// `None` if the trial fails without a tree, or if the tree is too large.
     pub(crate) tree: Option<DataTree>,
-    pub(crate) tree_before: Option<DataTree>,
     /// The last zxid that the tree has, and the one at which the replay will end.
     pub(crate) reached: Zxid,
     pub(crate) point: Zxid,
@@ -192,7 +191,7 @@ impl Rebuild {
                 while let Some(record) = records.next_if(|it| it.zxid() <= now.reached) {
                     database.apply(&record.txn, trial_options(None).rules);
                 }
-                (now.part, now.tree_before) = (part, now.tree.replace(database.tree.clone()));
+                (now.part, now.tree) = (part, Some(database.tree.clone()));
                 all.extend(part.map(|_| now.clone()));
             }
         }
