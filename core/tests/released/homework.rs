@@ -8,8 +8,9 @@ use std::sync::Arc;
 use serde_json::Value;
 use zablab_core::lab::homework::{Gradebook, HandIn, Homework, Student};
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
+use zablab_core::lab::scenarios::Scenario;
 use zablab_lab::answers::{HomeworkAnswers, Storage};
-use zablab_tests::released::Release;
+use zablab_tests::released::{self, Release};
 
 use crate::lessons::carried;
 use crate::{list, text};
@@ -118,4 +119,24 @@ fn a_hand_in_gets_the_same_grade_and_no_note() {
         (row.points(), row.faults(), &*row.note().en),
         (6, Some(2), "")
     );
+}
+
+/// A homework's link holds its own lesson. But a teacher can also grade by the id of a bundled
+/// one, and these scripts have gained a snapshot since release 0.8.0.
+#[test]
+fn a_hand_in_keeps_its_points_when_the_script_of_a_bundled_lesson_has_changed() {
+    let folder = released::folder().join("bundled-hand-ins");
+    for (id, student, variant, points) in [
+        ("undo-a-delete", "amara", 2, 3),
+        ("undo-a-delete", "li", 1, 2),
+        ("backup-policy", "amara", 1, 2),
+        ("cold-and-hot-backup", "amara", 1, 1),
+    ] {
+        let lesson = Scenario::find(id).expect("it is bundled").lesson();
+        let mut book = Gradebook::new(Homework::of(&lesson).expect("it has questions"));
+        let file = std::fs::read(folder.join(format!("{id}.{student}.txt"))).expect("it is there");
+        let row = book.grade(&HandIn::read(&file).expect("it is a hand-in"));
+        assert_eq!((row.variant, row.points()), (Some(variant), points), "{id}");
+        assert_eq!(row.note().en, "Made with another version of the lesson");
+    }
 }
