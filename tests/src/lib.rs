@@ -18,6 +18,9 @@ pub mod fuzz;
 pub mod live;
 
 #[cfg(not(target_arch = "wasm32"))]
+pub mod long_log;
+
+#[cfg(not(target_arch = "wasm32"))]
 pub mod outages;
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -4,6 +4,7 @@
 //! - `pace`: how long a write, a failover and a lesson's first chapter play.
 //! - `acts`: the response time of user actions, such as seeking and editing.
 //! - `lecture`: the same in a sandbox, after few and after many writes.
+//! - `storage`: the same for the replay head, in dropped logs of three lengths.
 //! - `map`: the time until a failure map is complete.
 //! - `engine`: the speed of the same simulation in wasm and as native code.
 //! - `visit`: the loading time on a first visit.
@@ -13,8 +14,8 @@
 //! - `counters`: reads Chromium's performance counters for the other modules.
 //!
 //! Times are the CPU time of the page's main thread, so other processes do not affect them. Only
-//! loading, the pace and the map are measured in wall-clock time. This is not a test: a slow
-//! machine misses budgets, and the output just reports that.
+//! loading, a drop, the pace and the map are measured in wall-clock time. This is not a test: a
+//! slow machine misses budgets, and the output just reports that.
 
 mod acts;
 mod book;
@@ -27,6 +28,7 @@ mod pace;
 mod parts;
 mod peers;
 mod playing;
+mod storage;
 mod visit;
 mod weight;
 
@@ -66,6 +68,9 @@ struct Options {
     /// Only an article, a frame and the peers, at 1.6 Mbit/s
     #[arg(long, conflicts_with = "url")]
     book: bool,
+    /// Only the storage view of dropped logs
+    #[arg(long, conflicts_with_all = ["book", "peer"])]
+    storage: bool,
     /// Compare an embedded lesson with the file PAGE in FOLDER, which is usable once CSS matches
     #[arg(long, num_args = 3, value_names = ["FOLDER", "PAGE", "CSS"])]
     peer: Vec<String>,
@@ -167,6 +172,8 @@ async fn measure(options: Options, peers: Vec<Peer>) {
     }
     if let Some(dist) = dist.filter(|_| bench.options.book) {
         tell(book::figures(&bench, dist.as_ref()).await);
+    } else if bench.options.storage {
+        tell(storage::figures(&bench).await);
     } else {
         tell(weight::figures());
         tell(bench.visited("").figures(&bench).await);
@@ -176,6 +183,7 @@ async fn measure(options: Options, peers: Vec<Peer>) {
         tell(engine::against_native(&bench).await);
         tell(acts::figures(&bench).await);
         tell(lecture::figures(&bench).await);
+        tell(storage::figures(&bench).await);
         tell(map::figures(&bench).await);
     }
     let missed = figures.iter().filter(|figure| figure.is_missed()).count();

@@ -12,7 +12,7 @@ use serde_json::json;
 use zablab_core::storage::{Content, RecoverOptions, Recovery, recover};
 use zablab_core::view::findings;
 use zablab_tests::browser::{Page, View, in_browser, temp_folder};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, long_log, sweep};
 
 use crate::{assert_sound, assert_sound_again, digest, leader, of, open_at, reload, step};
 
@@ -314,13 +314,8 @@ fn what_is_no_disk_is_told_and_the_run_stays(extent: Extent) {
 fn sixty_megabytes_come_in_while_the_page_answers() {
     in_browser(async |site, browser| {
         let scratch = temp_folder();
-        let dir = scratch.path().join("large/version-2");
-        fs::create_dir_all(&dir).expect("it can be made");
-        unpack(&recorded("standalone.tar.gz"), scratch.path());
-        let snapshot = scratch.path().join("trace/version-2/snapshot.0");
-        fs::copy(snapshot, dir.join("snapshot.0")).expect("it can be copied");
-        fs::write(dir.join("log.1"), log(60 << 20)).expect("it can be written");
-        let recovery = judged(&dir);
+        long_log::write(&scratch.path().join("large"), 59_000, 1_000);
+        let recovery = judged(&scratch.path().join("large/version-2"));
         let page = open_at(&browser, &site, "", "at=100").await;
         let watch = "(() => {
             const seen = window.zablabSeen = { gap: 0, progress: new Set() };
@@ -364,50 +359,4 @@ fn sixty_megabytes_come_in_while_the_page_answers() {
         assert_eq!(page.count("[data-kind=brought]").await, 1);
         assert_sound(&page, &site).await;
     });
-}
-
-/// Builds a transaction log of about `bytes` bytes, which writes to a thousand znodes repeatedly.
-fn log(bytes: usize) -> Vec<u8> {
-    const NODES: u64 = 1_000;
-    let mut log = b"ZKLG\0\0\0\x02\0\0\0\0\0\0\0\0".to_vec();
-    let data = [0x5a; 1_000];
-    let mut zxid = 0_u64;
-    while log.len() < bytes {
-        zxid += 1;
-        let path = format!("/node{:06}", (zxid - 1) % NODES);
-        let creates = zxid <= NODES;
-        let mut record = Vec::new();
-        record.extend(0x0100_0000_0000_0001_u64.to_be_bytes());
-        record.extend((zxid as u32).to_be_bytes());
-        record.extend(zxid.to_be_bytes());
-        record.extend((1_795_168_080_000 + zxid).to_be_bytes());
-        record.extend(if creates { 1_u32 } else { 5 }.to_be_bytes());
-        let mut string = |bytes: &[u8]| {
-            record.extend((bytes.len() as u32).to_be_bytes());
-            record.extend(bytes);
-        };
-        string(path.as_bytes());
-        string(&data);
-        if creates {
-            record.extend([0, 0, 0, 1, 0, 0, 0, 31]);
-            for word in ["world", "anyone"] {
-                record.extend((word.len() as u32).to_be_bytes());
-                record.extend(word.as_bytes());
-            }
-            record.push(0);
-            record.extend((zxid as u32).to_be_bytes());
-        } else {
-            record.extend(((zxid / NODES) as u32).to_be_bytes());
-        }
-        let (mut a, mut b) = (1_u32, 0_u32);
-        for byte in &record {
-            a = (a + u32::from(*byte)) % 65_521;
-            b = (b + a) % 65_521;
-        }
-        log.extend(u64::from(b << 16 | a).to_be_bytes());
-        log.extend((record.len() as u32).to_be_bytes());
-        log.extend(record);
-        log.push(b'B');
-    }
-    log
 }

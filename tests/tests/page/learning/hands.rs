@@ -28,14 +28,16 @@ fn two_backups_bring_a_deleted_znode_back_in_twelve_presses() {
         page.take_clock().await;
         page.value("(window.presses = 0, addEventListener('click', () => presses++, true))")
             .await;
-        let znodes = "[data-kind=znode][data-id$='/key2'][data-state=present]";
+        let znodes = "[data-kind=znode][data-id$='/key2']\
+                      :is([data-state=present], [data-layout=storage] *)";
         let deeds: [(&str, &[&str], u64); 6] = [
             ("", &[], 0),
             ("S1", &["more", "backup"], 0),
             ("", &[], 3),
             ("vault", &["incremental"], 3),
             ("S1/key2", &["delete"], 0),
-            ("vault", &["restore", "restore-jointly-b2"], 3),
+            // A restore switches to the storage view, which shows the tree of one server.
+            ("vault", &["restore", "restore-jointly-b2"], 1),
         ];
         for (thing, verbs, copies) in deeds {
             match thing {
@@ -55,6 +57,7 @@ fn two_backups_bring_a_deleted_znode_back_in_twelve_presses() {
             assert_eq!(page.count(znodes).await, copies, "{thing} {verbs:?}");
         }
         assert_eq!(page.value("presses").await, 12);
+        assert_eq!(page.count(".stage-box[data-layout=storage]").await, 1);
         let said = page.text("[data-kind=success]").await;
         assert!(
             said.contains("The restore is finished.") && said.contains("/key2 is back."),

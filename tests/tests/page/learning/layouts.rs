@@ -56,11 +56,11 @@ fn each_screen_has_one_switch_in_its_place_which_keeps_the_moment() {
             let view = without_motion(View::sized(width, height));
             let page = browser.open(&site.page(), query, moment, &view).await;
             wait_for_layout(&page, "servers").await;
-            assert_eq!(page.count("[data-kind=layout]").await, 3, "{query}");
+            assert_eq!(page.count("[data-kind=layout]").await, 4, "{query}");
             let placed = format!("{place} [data-kind=layout]");
-            assert_eq!(page.count(&placed).await, 3, "{query}");
+            assert_eq!(page.count(&placed).await, 4, "{query}");
             let step = page.root("data-step").await;
-            for layout in ["clients", "messages"] {
+            for layout in ["clients", "storage", "messages"] {
                 switch_to(&page, layout).await;
                 assert_eq!(page.root("data-step").await, step, "{query}");
             }
@@ -78,7 +78,7 @@ fn the_key_m_goes_round_the_views_and_in_the_full_view_also_to_the_table() {
         let query = "s=all-must-agree&ui=story&layout=messages";
         let page = browser.open(&site.page(), query, "", &view).await;
         wait_for_layout(&page, "messages").await;
-        for layout in ["clients", "servers", "messages"] {
+        for layout in ["clients", "storage", "servers", "messages"] {
             page.keys("m").await;
             wait_for_layout(&page, layout).await;
             assert_eq!(page.count("[data-kind=half] .stage-box").await, 2);
@@ -92,6 +92,8 @@ fn the_key_m_goes_round_the_views_and_in_the_full_view_also_to_the_table() {
             "document.querySelector('[data-kind=stage]')"
         );
         wait_for_layout(&page, "clients").await;
+        page.keys("m").await;
+        wait_for_layout(&page, "storage").await;
         page.keys("m").await;
         page.wait_until(&has_table).await;
         page.keys("m").await;

@@ -24,6 +24,7 @@ mod route;
 mod sandbox;
 mod search;
 mod stage;
+mod storage_view;
 pub(crate) mod story;
 mod story_fit;
 mod tasks;
