@@ -6,6 +6,7 @@ use std::sync::Arc;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 use zablab_lab::Action;
+use zablab_view::Lang;
 use zablab_view::stage::{Area, HeadKey, ReplayHead, Shot, StorageFocus};
 
 use super::placed;

@@ -15,6 +15,8 @@ pub struct StorageFocus {
     /// Where the head stood before it was dragged. The records around that place stay unfolded,
     /// so that the axis does not move under the pointer.
     pub(super) dragged_from: Option<Option<Zxid>>,
+    /// Whether there is no present tree to go back to, as for a directory that was dropped.
+    pub(super) keeps_trial: bool,
     /// `None` lets recovery choose.
     pub(super) source: Option<ReplaySource>,
     /// `None` leaves the choice to the chapter.
@@ -138,6 +140,7 @@ impl StorageFocus {
     pub(super) fn with_head(&self, head: Zxid) -> Self {
         Self {
             head: Some(head),
+            keeps_trial: self.keeps_trial,
             source: self.source.clone(),
             upper: Some(UpperBox::Tree),
             path: self.path.clone(),
@@ -171,7 +174,7 @@ impl StorageFocus {
     pub fn closed(&self) -> Option<Self> {
         match &self.upper {
             Some(UpperBox::Clock | UpperBox::Bytes(..)) => Some(self.showing(UpperBox::Tree)),
-            _ => self.head.map(|_| Self::default()),
+            _ => (self.head.is_some() && !self.keeps_trial).then(Self::default),
         }
     }
 }

@@ -203,6 +203,7 @@ impl Sheet<'_> {
                 ))
             }
         });
+        self.solids.push(area(x - 2.0, top, 4.0, under_tape - top));
         let mut stroke = |key: &str, place: Area, class| {
             self.add(key, (Layer::Words, place), Shape::Line(class));
         };

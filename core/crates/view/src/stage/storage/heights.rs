@@ -10,6 +10,8 @@ use crate::stage::layout::geometry::{Area, area};
 
 /// How many moments are asked for their needs, of the stops and of the way to the present one.
 const MOMENTS_MAX: usize = 24;
+/// The upper box grows beyond this height only if nothing else wants the room.
+const UPPER: f32 = 146.0;
 /// The height of a snapshot's row, and what its znodes add.
 pub(super) const SNAPSHOT: (f32, f32) = (26.0, 28.0);
 /// The height of a chain's row, and what a second line adds.
@@ -101,6 +103,12 @@ impl Room {
         ]
     }
 
+    /// The height at which every row has all that it wants.
+    pub(super) fn full_height(self) -> f32 {
+        const AMPLE: f32 = 2_000.0;
+        AMPLE - (Heights::of(self, (0.0, AMPLE), None).0.upper.height - UPPER)
+    }
+
     /// `bytes` is the height of the upper box if it shows bytes. The other files then give way.
     pub(super) fn least_height(self, bytes: Option<f32>) -> f32 {
         let heights = Heights::of(self, (0.0, 0.0), bytes).0;
@@ -190,7 +198,7 @@ impl Heights {
         grow(&mut gap, 52.0, &mut takes);
         grow(&mut tabs, 44.0, &mut takes);
         grow(&mut tape, 52.0, &mut takes);
-        grow(&mut upper, 146.0, &mut takes);
+        grow(&mut upper, UPPER, &mut takes);
         grow(&mut gap, 70.0, &mut takes);
         upper += left.max(0.0);
         let below = |above: Area, gap: f32, height: f32| {

@@ -46,6 +46,8 @@ pub(super) struct Moment {
 pub(super) struct DiskPast {
     pub(super) lost: Vec<LostRecords>,
     pub(super) deleted_logs: Vec<LogFacts>,
+    /// The first few records of each.
+    pub(super) deleted_records: Vec<Arc<Record>>,
     pub(super) deleted_snapshots: Vec<SnapshotFile>,
     pub(super) purge: Option<Purge>,
     /// The snapshot from which the server has just started, and the last zxid that it has replayed.
@@ -149,6 +151,12 @@ impl DiskPast {
         });
         for log in &old.logs {
             let Some(now) = end(disk, &log.name) else {
+                let records = log
+                    .runs
+                    .iter()
+                    .flat_map(|it| old.records((&log.name, it.clone()), it.first));
+                self.deleted_records
+                    .extend(records.take(LOST_MAX).map(|(_, it)| it));
                 self.deleted_logs.push(log.clone());
                 continue;
             };
@@ -228,13 +236,16 @@ impl DiskPast {
             self.lost
                 .retain(|it| it.zxids.0 > restore.point || it.look == RecordLook::Undone);
         }
-        let deleted = self.deleted_logs.iter().flat_map(|it| &it.runs);
-        let mut elsewhere = server.in_snapshot.clone();
-        deleted.for_each(|it| elsewhere.add((it.first, it.last)));
+        let mut elsewhere = present;
+        for run in self.deleted_logs.iter().flat_map(|it| &it.runs) {
+            elsewhere.add((run.first, run.last));
+        }
         for lost in &mut self.lost {
-            let rest = ZxidRanges::of(lost.zxids)
-                .without(&present)
-                .without(&elsewhere);
+            let mut rest = ZxidRanges::of(lost.zxids).without(&elsewhere);
+            // What was given up on purpose stays so, even if a snapshot still has its effects.
+            if !matches!(lost.look, RecordLook::Dropped | RecordLook::Undone) {
+                rest = rest.without(&server.in_snapshot);
+            }
             lost.zxids = rest
                 .all()
                 .last()
@@ -280,7 +291,12 @@ impl DiskPast {
             None => self.replay.take().filter(|(file, reached)| {
                 let role = scenes[0].state.servers[nth].role;
                 let serves = matches!(role, ShownRole::Leader | ShownRole::Follower);
-                Some(*reached) == applied && (!serves || snapshot::zxid_of(file) < *reached)
+                // A new epoch raises the zxid of a tree, but does not change it.
+                let is_last =
+                    disk(&scenes[0]).is_some_and(|it| it.zxids().last() <= Some(*reached));
+                let is_same =
+                    applied.is_some_and(|it| it == *reached || it.is_epoch_start() && is_last);
+                is_same && (!serves || snapshot::zxid_of(file) < *reached)
             }),
         };
     }

@@ -61,6 +61,8 @@ use znodes::Write;
 
 /// A larger box shows the picture enlarged.
 const LARGEST: (f32, f32) = (1_220.0, 520.0);
+/// A picture with height to spare is enlarged too, as long as it keeps this width.
+const NARROWEST: f32 = 1_000.0;
 /// From this width on, the rows have their names in a margin.
 const WIDE: f32 = 640.0;
 const MARGIN: f32 = 112.0;
@@ -104,10 +106,10 @@ impl<'a> ShotStorage<'a> {
         has_controls: bool,
     ) -> Animation {
         let (subject, rooms) = (self.0, Room::around(&self.0));
-        let zoom = (width / LARGEST.0)
-            .min(height / LARGEST.1)
-            .max(1.0)
-            .min(width / WIDTH_MIN);
+        let enlarged =
+            |(most_width, most_height)| f32::min(width / most_width, height / most_height);
+        let zoom = enlarged(LARGEST).max(enlarged((NARROWEST, rooms[1].full_height())));
+        let zoom = zoom.max(1.0).min(width / WIDTH_MIN);
         let zoom = zoom.min(height / rooms[0].least_height(None));
         let size = (width / zoom, height / zoom);
         let plan = StagePlan::without_servers(size, zoom, lang);
@@ -162,7 +164,7 @@ impl<'a> Sheet<'a> {
             heights,
             lang,
             size: match size {
-                (1_000.0.., 420.0..) => 14.0,
+                (1_100.0.., 420.0..) => 14.0,
                 (760.0.., _) => 13.0,
                 _ => 12.0,
             },
@@ -304,7 +306,10 @@ impl Shot {
     #[must_use]
     pub fn replayed_to_end(self) -> Self {
         match Subject::of(&self).and_then(|it| it.stops().last()) {
-            Some(last) => self.focused(self.focus.with_head(last)),
+            Some(last) => self.focused(StorageFocus {
+                keeps_trial: true,
+                ..self.focus.with_head(last)
+            }),
             None => self,
         }
     }

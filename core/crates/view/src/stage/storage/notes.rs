@@ -46,11 +46,15 @@ impl Sheet<'_> {
                 (vec![long, format!("epoch {current}")], Ink::QUIET)
             }
         };
-        for y in [disk.bottom() - 14.0, disk.y + 13.0] {
+        let head = subject
+            .head()
+            .map_or(disk.right(), |it| self.axis.x_after(it));
+        let (bottom, top) = (disk.bottom() - 13.0, disk.y + 12.0);
+        for (right, y) in [(disk.right(), bottom), (disk.right(), top), (head, top)] {
             if self
                 .note(
                     "disk/epochs",
-                    (0.0..disk.right() - 12.0, y, TextAnchor::End),
+                    (0.0..right - 12.0, y, TextAnchor::End),
                     &texts,
                     ink,
                 )

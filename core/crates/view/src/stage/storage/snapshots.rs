@@ -253,7 +253,14 @@ impl Sheet<'_> {
         if file.zxid.counter() > 0 && place != SnapshotPlace::Deleted {
             self.text(
                 &format!("{key}/zxid"),
-                (bar.x..sure - 8.0, y, TextAnchor::End),
+                (
+                    name.map(Area::right)
+                        .filter(|it| *it < sure)
+                        .unwrap_or(bar.x)
+                        + 9.0..sure - 8.0,
+                    y,
+                    TextAnchor::End,
+                ),
                 &[self.zxid(file.zxid)],
                 ink.strong(),
             );
@@ -322,8 +329,15 @@ impl Sheet<'_> {
                 () => ("znode znode-in-snapshot", Ink::PLAIN, ""),
             };
             let value = value_in(tree, path).unwrap_or_default();
-            let [long, short] = words::znode(path, &value);
-            let words = self.words(&[long, short, value], ink, self.room_below(zxid, file.zxid));
+            let ([long, short], room) =
+                (words::znode(path, &value), self.room_below(zxid, file.zxid));
+            let cut = self.font(ink).shortened(room, &short);
+            let only_value = if zxid > file.zxid {
+                value
+            } else {
+                String::new()
+            };
+            let words = self.words(&[long, short, only_value, cut], ink, room);
             let Some(place) = self
                 .free_place((zxid, file.zxid), words.font.width(&words.text) + 11.0, row)
                 .filter(|_| !words.text.is_empty())
@@ -385,25 +399,20 @@ impl Sheet<'_> {
 
     fn draw_hole(&mut self, write: &Write<'_>, begins: Zxid, key: &str, row: Area) {
         let lang = self.lang;
-        let what = match write
+        let data = write
             .body
             .data()
             .and_then(Option::as_deref)
-            .map(|it| value::shortened(it, 12))
-        {
-            _ if write.deletes() => lang.pick("the delete", "删除").to_owned(),
-            value => value
-                .filter(|it| !it.is_empty())
-                .unwrap_or_else(|| write.path.to_owned()),
+            .and_then(value::as_text);
+        let what = match data.filter(|it| (1..=12).contains(&it.chars().count())) {
+            _ if write.deletes() => lang.pick("the delete", "删除"),
+            value => value.unwrap_or(write.path),
         };
-        let words = self.words(
-            &[
-                say!(lang, "missed {what}", "漏了 {what}"; what),
-                lang.pick("missed", "漏了").to_owned(),
-            ],
-            Ink::WARM,
-            self.room_below(write.zxid, begins),
-        );
+        let texts = [
+            say!(lang, "missed {what}", "漏了 {what}"; what),
+            lang.pick("missed", "漏了").to_owned(),
+        ];
+        let words = self.words(&texts, Ink::WARM, self.room_below(write.zxid, begins));
         let own = format!("{key}/missed/{}", write.zxid);
         let place = self.free_place(
             (write.zxid, begins),
@@ -472,8 +481,17 @@ impl Sheet<'_> {
                     .clone()
                     .any(|other| other.overlaps(it.inset(-3.0, 0.0)))
         };
+        // Below another record, a znode would mislead.
+        let own = self.axis.cells.iter().find(|it| {
+            self.axis
+                .rank_of(zxid)
+                .is_some_and(|rank| it.ranks.contains(&rank))
+        });
+        let is_near =
+            |it: &Area| own.is_none_or(|cell| it.x < cell.x + cell.width && cell.x < it.right());
         places
             .map(|x| area(x, row.y, width, row.height))
+            .filter(is_near)
             .filter(is_free)
             .min_by_key(|it| (it.x - wanted).abs() as u32)
     }

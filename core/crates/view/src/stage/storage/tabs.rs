@@ -131,7 +131,10 @@ impl Sheet<'_> {
         let mut texts = Vec::new();
         for status in status.iter().map(|it| outline.label(it, lang)) {
             let does = person.does.iter().map(|it| outline.label(it, lang));
-            texts.extend(does.map(|does| format!("{name}{colon}{does} · {status}")));
+            texts.extend(
+                does.filter(|it| !it.is_empty())
+                    .map(|does| format!("{name}{colon}{does} · {status}")),
+            );
             texts.push(format!("{name}{colon}{status}"));
         }
         let ink = if tone == StatusTone::Bad {

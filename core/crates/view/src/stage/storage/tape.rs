@@ -79,6 +79,11 @@ impl Subject<'_> {
                 .iter()
                 .flat_map(|it| &it.records)
                 .rfind(|it| it.zxid() == zxid),
+            (SegmentKind::Deleted, _) => self
+                .past
+                .deleted_records
+                .iter()
+                .rfind(|it| it.zxid() == zxid),
             _ => None,
         };
         (record.cloned(), None)
@@ -423,9 +428,12 @@ impl Sheet<'_> {
                 self.text(&format!("gap/{first}"), span, &texts, Ink::QUIET);
                 return;
             }
-            SegmentKind::Deleted => (class, ink, state) = ("storage-bare", Ink::QUIET, "deleted"),
+            SegmentKind::Deleted => {
+                (class, ink, state) = ("storage-deleted", Ink::QUIET, "deleted")
+            }
             _ if all.iter().any(Segment::is_damaged) && !is_single => {
                 (class, ink) = record_style(RecordLook::Corrupt, true, false);
+                state = "damaged";
             }
             SegmentKind::Stored(_) if look <= RecordLook::Applied && is_durable => {
                 (class, ink) = self.style_in_replay((first, last)).unwrap_or((class, ink));

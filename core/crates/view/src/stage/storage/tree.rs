@@ -166,7 +166,9 @@ impl Sheet<'_> {
             (self.subject, self.heights.upper, self.lang, self.title_y());
         let mut right = upper.right() - 6.0;
         if let Some(trial) = subject.trial {
-            right = self.close_button(StorageFocus::default());
+            if !subject.focus.keeps_trial {
+                right = self.close_button(StorageFocus::default());
+            }
             if let Ok(restore) = &trial.restore
                 && subject.shot.can_act
                 && !subject.is_replay_postponed()
@@ -408,7 +410,8 @@ impl Sheet<'_> {
     /// Returns the ink of its note.
     fn draw_znode(&mut self, znode: &ShownZnode, place: Area, trim: TileTrim) -> Ink {
         let (class, note, state) = match &znode.note {
-            ZnodeNote::Plain => ("znode", Ink::QUIET, ""),
+            ZnodeNote::Plain => ("znode", Ink::QUIET, "present"),
+            ZnodeNote::Orphan => ("znode znode-orphan", Ink::LOSS, "orphan"),
             ZnodeNote::Fresh => ("znode znode-fresh", Ink::QUIET, "fresh"),
             ZnodeNote::Pending => ("znode znode-changed", Ink::QUIET, "pending"),
             ZnodeNote::Undecided => ("znode znode-changed", Ink::QUIET, "undecided"),

@@ -158,9 +158,23 @@ impl<'a> TrialInput<'a> {
             }
             _ => None,
         });
-        let flaw = flaw.or(trial_outcome(&recovery, true)
-            .err()
-            .map(|_| Obstacle::WrongDigest));
+        // Without a digest, nobody knows where the fuzzy range ends. Only the log's end is safe.
+        let has_digest = findings.clone().any(|it| {
+            use Finding::{SnapshotDigestAgrees, SnapshotDigestDiffers, SnapshotDigestNeverMet};
+            matches!(
+                it,
+                SnapshotDigestAgrees { .. }
+                    | SnapshotDigestDiffers { .. }
+                    | SnapshotDigestNeverMet { .. }
+            )
+        });
+        let is_unsure =
+            !has_digest && base.counter() > 0 && Some(reached) < self.disk.zxids().last();
+        let flaw = flaw
+            .or(is_unsure.then_some(Obstacle::FuzzyRange))
+            .or(trial_outcome(&recovery, true)
+                .err()
+                .map(|_| Obstacle::WrongDigest));
         let asked = (stop, source.cloned());
         let (source, restored) = match source {
             Some(own @ ReplaySource::Backup(name)) => {

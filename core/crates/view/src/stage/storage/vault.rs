@@ -372,8 +372,15 @@ impl Sheet<'_> {
             }
             self.text(
                 &format!("{own}/zxid"),
-                (left + 2.0..span.end - 8.0, y, TextAnchor::End),
-                &[self.zxid(zxid), zxid.counter().to_string()],
+                (left + 2.0..span.end - 10.0, y, TextAnchor::End),
+                &[
+                    self.zxid(zxid),
+                    if span.end - span.start < 56.0 {
+                        zxid.counter().to_string()
+                    } else {
+                        String::new()
+                    },
+                ],
                 ink,
             );
             let record = contents
@@ -383,7 +390,7 @@ impl Sheet<'_> {
             let texts = record.map_or_default(|it| subject.record_texts(it, self.lang));
             self.text(
                 &format!("{own}/value"),
-                (left + 4.0..span.end - 8.0, y + 15.0, TextAnchor::End),
+                (left + 4.0..span.end - 10.0, y + 15.0, TextAnchor::End),
                 &texts,
                 Ink::PLAIN,
             );
@@ -428,7 +435,9 @@ impl Sheet<'_> {
             paths.dedup();
             let all = Vec::from_iter(paths.into_iter().filter_map(znode));
             let form = |count: usize| {
-                all[..count].join("   ")
+                let mut shown = all[..count].to_vec();
+                shown.order();
+                shown.join("   ")
                     + if count < all.len() || count > 5 {
                         "   …"
                     } else {

@@ -97,7 +97,8 @@ impl Subject<'_> {
         match &znode.note {
             ZnodeNote::Plain | ZnodeNote::Fresh | ZnodeNote::Copied => Vec::new(),
             ZnodeNote::Pending => one("not changed yet", "尚未改变"),
-            ZnodeNote::Undecided => one("not committed yet", "尚未提交"),
+            ZnodeNote::Undecided => one("not committed", "未提交"),
+            ZnodeNote::Orphan => one("its parent omits it", "父节点没有列出它"),
             ZnodeNote::CopiedThenChanged => one("copied, then changed", "先复制，后修改"),
             ZnodeNote::ChangedThenCopied => one("changed, then copied", "先修改，后复制"),
             ZnodeNote::Stale(it) => {

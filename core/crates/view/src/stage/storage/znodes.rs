@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::subject::Subject;
 use crate::facts::servers::files::{SnapshotFile, SnapshotState};
+use crate::stage::facts::znodes::ZnodeFacts;
 use crate::words::value;
 use zablab_store::model::{Record, TxnBody, Zxid};
 use zablab_store::tree::DataTree;
@@ -29,13 +30,15 @@ pub(super) enum ZnodeNote {
     Pending,
     /// Its value comes from a record that the server does not know to be committed.
     Undecided,
+    /// Its parent does not list it as a child, which only a defect can cause.
+    Orphan,
     /// The snapshot that is being written has it.
     Copied,
     CopiedThenChanged,
     ChangedThenCopied,
     /// The replayed snapshot has missed this write, and the replay has not reached it.
     Stale(Zxid),
-    /// The replayed snapshot has this write, although the replay has not reached it.
+    /// A snapshot has brought this write, although the log has not been applied up to it.
     Ahead(Zxid),
     /// The replay has added a write that its snapshot had missed. The snapshot had this value.
     Repaired(Option<String>),
@@ -208,6 +211,9 @@ impl Notes<'_> {
     fn znode(&self, path: Arc<str>) -> Option<ShownZnode> {
         let subject = self.subject;
         let explained = || match subject.trial {
+            _ if ZnodeFacts::of(self.tree, &path).is_some_and(|it| it.is_orphan) => {
+                Some(ZnodeNote::Orphan)
+            }
             Some(_) => self.of_replay(&path).or_else(|| self.difference(&path)),
             None => self.of_replay(&path).or_else(|| self.of_memory(&path)),
         };
@@ -268,6 +274,9 @@ impl Notes<'_> {
 
     fn of_memory(&self, path: &str) -> Option<ZnodeNote> {
         let (subject, node) = (self.subject, self.tree.node(path)?);
+        if node.stat.mzxid > self.head {
+            return Some(ZnodeNote::Ahead(node.stat.mzxid));
+        }
         if subject.replay().is_some() {
             return None;
         }
