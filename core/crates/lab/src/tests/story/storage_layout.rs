@@ -95,7 +95,10 @@ fn the_readers_commands_change_neither_the_view_nor_the_server_even_for_others()
     for (head, layout) in [("", Servers), ("# layout: storage", storage(1))] {
         let mut sender = script(head);
         sender.dispatch(Action::Seek(sender.transport().total));
-        act(&mut sender, Command::Snapshot(ServerId(3)));
+        act(
+            &mut sender,
+            Command::Snapshot(ServerId(3), Default::default()),
+        );
         assert_eq!(sender.layout(), layout);
         let address = link(&sender);
         let mut receiver = opened(&sender, &address.fragment());
@@ -182,7 +185,7 @@ fn a_what_if_keeps_the_storage_view_and_a_task_shows_the_servers() {
     let mut lab = lesson(files);
     lab.ask_questions(true);
     lab.dispatch(Action::SeekBeat("two".to_owned()));
-    act(&mut lab, Command::Snapshot(ServerId(1)));
+    act(&mut lab, Command::Snapshot(ServerId(1), Default::default()));
     assert_eq!(lab.layout(), storage(3));
     lab.dispatch(Action::BackToLesson);
     lab.dispatch(Action::FreePlay);

@@ -125,7 +125,9 @@ impl FileCache {
         let content = host.disk.content(name)?;
         let decoded = self.decoded((host.id, name), content, config);
         let peer = host.process.as_ref();
-        let writer = peer.filter(|it| it.walk().is_some_and(|walk| walk.zxid == zxid));
+        // A finished snapshot stays beside a new one of the same zxid.
+        let is_older = host.disk.file(&format!("{name}.tmp")).is_some();
+        let writer = peer.filter(|it| it.walk().is_some_and(|walk| walk.zxid == zxid) && !is_older);
         let is_pending = host.disk.file(name)?.pending_bytes() > 0;
         let fuzzy_to = writer.map(|it| it.status().applied).or(decoded.digest_at);
         Some(SnapshotFile {

@@ -275,7 +275,8 @@ impl<'a> Axis<'a> {
         let total = |cells: &[(Range<u64>, f32)]| cells.iter().map(|it| it.1).sum::<f32>();
         let singles = || wishes.values.iter().map(|it| [it.0, it.0 + 1]);
         let newest = self.segments.iter().rev();
-        let damaged = newest.clone().filter(|it| it.is_damaged());
+        let is_gap = |it: &Segment| it.kind == SegmentKind::Missing && it.rank > 0;
+        let damaged = newest.clone().filter(|it| it.is_damaged() || is_gap(it));
         let splits = singles()
             .take(1)
             .chain(damaged.take(2).map(|it| [it.rank, it.end()]))

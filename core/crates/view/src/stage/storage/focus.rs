@@ -124,7 +124,7 @@ impl ReplayHead {
             let share = ((x - left) / (right - left).max(0.01)).clamp(0.0, 1.0);
             let steps = (f64::from(share) * (last.0 - first.0) as f64).round() as i64;
             (
-                (x - x.clamp(left, right.max(left))).abs() as u32,
+                (x - x.min(right).max(left)).abs() as u32,
                 Zxid(first.0 + steps),
             )
         };

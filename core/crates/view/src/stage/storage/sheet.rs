@@ -85,9 +85,14 @@ impl Sheet<'_> {
     }
 
     pub(super) fn add(&mut self, key: &str, place: (Layer, Area), shape: Shape) -> &mut Mark {
+        // A defective release may log a zxid twice, and two snapshots may have the same one.
+        let mut key = key.to_owned();
+        while self.area_of(&key).is_some() {
+            key.push('+');
+        }
         self.marks.push_mut(Mark {
             delay: self.delay,
-            ..Mark::new(key, place, shape)
+            ..Mark::new(&key, place, shape)
         })
     }
 
@@ -280,11 +285,19 @@ impl Sheet<'_> {
 
     pub(super) fn button(
         &mut self,
-        (kind, id): (&'static str, String),
+        (kind, mut id): (&'static str, String),
         name: String,
         area: Area,
         press: StoragePress,
     ) {
+        while self
+            .controls
+            .buttons
+            .iter()
+            .any(|it| (it.kind, &it.id) == (kind, &id))
+        {
+            id.push('+');
+        }
         if self.has_controls {
             self.controls.buttons.push(StorageButton {
                 kind,

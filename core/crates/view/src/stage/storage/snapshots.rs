@@ -13,7 +13,7 @@ use super::words;
 use super::znodes::{Write, paths_below, value_in};
 use crate::facts::servers::files::{SnapshotFile, SnapshotState};
 use crate::stage::draw::TileTrim;
-use crate::stage::layout::geometry::{Area, area, point};
+use crate::stage::layout::geometry::{Area, area, point, within};
 use crate::stage::marks::Layer;
 use crate::stage::svg::TextAnchor;
 use crate::words::value;
@@ -445,11 +445,7 @@ impl Sheet<'_> {
                 (span.start + span.end) / 2.0,
                 self.heights.tape.bottom() + 3.0,
             );
-            let foot = point(
-                top.x
-                    .clamp(place.x + 8.0, place.right().max(place.x + 16.0) - 8.0),
-                place.y,
-            );
+            let foot = point(within(top.x, place.x + 8.0, place.right() - 8.0), place.y);
             self.line(&format!("{key}/tie"), (top, foot), class);
         }
     }

@@ -128,6 +128,7 @@ impl<'a> Subject<'a> {
             disk: self.disk,
             vault: &self.scene.state.vault,
             config: self.history.world.config(),
+            may_restore: self.shot.can_act,
         }
     }
 
@@ -320,9 +321,23 @@ impl<'a> Subject<'a> {
             let end = Some(backup.contents.snapshot_end).filter(|it| it.counter() > 0);
             end.into_iter().for_each(|it| stops.add((it, it)));
         }
-        // The start of an epoch is the same place as the record before it.
+        // The start of an epoch is the same place as the record before it, unless a leader has
+        // sent that snapshot in place of records.
+        let logged = self.disk.zxids();
         for (nth, it) in self.disk.snapshots.iter().enumerate() {
-            if nth == 0 || it.zxid.counter() > 0 {
+            let has_later = logged.last() > Some(it.zxid);
+            let newest = logged.without(&logged.after(it.zxid)).last();
+            let writes = it
+                .tree
+                .iter()
+                .flat_map(DataTree::iter)
+                .map(|(_, node)| node.stat.mzxid.max(node.stat.pzxid));
+            let is_news = || {
+                writes
+                    .max()
+                    .map_or(!has_later, |last| last.counter() > 0 && Some(last) > newest)
+            };
+            if nth == 0 || it.zxid.counter() > 0 || is_news() {
                 stops.add((it.zxid, it.zxid));
             }
         }

@@ -110,7 +110,7 @@ impl Subject<'_> {
         for lost in &self.past.lost {
             add(
                 &range(lost.zxids),
-                vec![stage_words::look(lost.look, true, false, lang)[0].to_owned()],
+                vec![stage_words::look(self.evident(lost.look), true, false, lang)[0].to_owned()],
             );
         }
         let bars = self.snapshot_bars();

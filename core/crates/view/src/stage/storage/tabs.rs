@@ -74,7 +74,7 @@ impl Sheet<'_> {
         );
         let mut x = square.right() + 8.0;
         if let Some((zxid, look, is_durable)) = last {
-            let (class, ink) = record_style(look, is_durable, false);
+            let (class, ink) = record_style(subject.evident(look), is_durable, false);
             let words = self.words(
                 &[self.zxid(zxid), zxid.counter().to_string()],
                 ink,

@@ -89,12 +89,20 @@ impl Subject<'_> {
         (record.cloned(), None)
     }
 
+    /// That recovery will not reach a record is a conclusion.
+    pub(super) fn evident(&self, look: RecordLook) -> RecordLook {
+        match look {
+            RecordLook::Unreachable if !self.explains() => RecordLook::Committed,
+            _ => look,
+        }
+    }
+
     /// How a record of a segment is drawn, and whether it survives a power loss.
     pub(super) fn look_of(&self, segment: &Segment, zxid: Zxid) -> (RecordLook, bool) {
         let run = match &segment.kind {
             SegmentKind::Stored(run) => run,
             SegmentKind::Appending => return (RecordLook::Volatile, false),
-            SegmentKind::Lost(look) => return (*look, true),
+            SegmentKind::Lost(look) => return (self.evident(*look), true),
             _ => return (RecordLook::InSnapshot, true),
         };
         let known = self
@@ -106,7 +114,7 @@ impl Subject<'_> {
         let look = match (run.damage, known) {
             (Some(RecordDamage::Torn), _) => RecordLook::Torn,
             (Some(RecordDamage::Corrupt), _) => RecordLook::Corrupt,
-            (None, Some(RecordLook::Unreachable)) if self.explains() => RecordLook::Unreachable,
+            (None, Some(it @ RecordLook::Unreachable)) => self.evident(it),
             (None, Some(RecordLook::Volatile | RecordLook::Durable)) if run.is_durable => {
                 RecordLook::Durable
             }

@@ -13,7 +13,7 @@ use zablab_store::base::{Gather, ServerId};
 use zablab_store::model::Zxid;
 use zablab_store::storage::backup::{trial_options, trial_outcome};
 use zablab_store::storage::{
-    Content, FileName, Finding, ReadFiles, RecoverOptions, StartRefusal, recover, snapshot,
+    Content, FileName, Finding, ReadFiles, RecoverOptions, StartRefusal, recover, scan, snapshot,
 };
 use zablab_store::tree::DataTree;
 
@@ -51,12 +51,20 @@ pub(super) struct TrialInput<'a> {
     pub(super) disk: &'a DiskFacts,
     pub(super) vault: &'a VaultFacts,
     pub(super) config: &'a Config,
+    pub(super) may_restore: bool,
 }
 
 impl<'a> TrialInput<'a> {
     /// Without a `source`, a backup steps in if the disk does not lead to `stop`.
     pub(super) fn replay(self, stop: Zxid, source: Option<&ReplaySource>) -> Trial {
         let own = self.replay_from(stop, source);
+        // The head has been moved to before the chosen start.
+        if source.is_some() && own.obstacle == Some(Obstacle::NoSnapshot) {
+            return Trial {
+                asked: own.asked,
+                ..self.replay(stop, None)
+            };
+        }
         let backup = self.backups_with(stop).next_back();
         let backup =
             backup.filter(|_| source.is_none() && (own.tree.is_none() || own.reached < stop));
@@ -124,9 +132,10 @@ impl<'a> TrialInput<'a> {
             return failed(Obstacle::UnusableBackup);
         };
         // A release's own defects in applying a record belong to the tree that it would get.
+        let rules = self.config.recover_options().rules;
         let options = |until| RecoverOptions {
             stops_in_fuzzy_range: true,
-            rules: self.config.recover_options().rules,
+            rules,
             ..trial_options(Some(until))
         };
         let mut recovery = recover(&files, &options(stop));
@@ -168,8 +177,19 @@ impl<'a> TrialInput<'a> {
                     | SnapshotDigestNeverMet { .. }
             )
         });
-        let is_unsure =
-            !has_digest && base.counter() > 0 && Some(reached) < self.disk.zxids().last();
+        let is_unsure = !has_digest
+            && base > Zxid::ZERO
+            && scan::last_zxid(&files).is_ok_and(|last| reached < last);
+        // A restore applies the records without those defects.
+        let differs = self.may_restore && rules != trial_options(None).rules && {
+            let options = RecoverOptions {
+                rules: trial_options(None).rules,
+                ..options(reached)
+            };
+            let restored = recover(&files, &options).outcome;
+            !restored.is_ok_and(|it| it.tree.difference(&database.tree).is_none())
+        };
+        let flaw = flaw.or(differs.then_some(Obstacle::WrongDigest));
         let flaw = flaw
             .or(is_unsure.then_some(Obstacle::FuzzyRange))
             .or(trial_outcome(&recovery, true)

@@ -179,10 +179,10 @@ pub(super) fn obstacle(it: Obstacle, lang: Lang) -> Vec<String> {
         ],
         Obstacle::WrongDigest => [
             lang.pick(
-                "No restore: this tree does not match the digest in the log.",
-                "无法恢复到这里：这棵树与日志中的摘要不符。",
+                "No restore: this is not the tree that the leader had.",
+                "无法恢复到这里：这棵树与 Leader 当时的不一致。",
             ),
-            lang.pick("No restore: wrong digest.", "摘要不符，无法恢复。"),
+            lang.pick("No restore: a wrong tree.", "数据树有误，无法恢复。"),
         ],
     };
     forms.map(str::to_owned).to_vec()

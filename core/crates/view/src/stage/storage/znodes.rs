@@ -267,7 +267,9 @@ impl Notes<'_> {
     }
 
     fn difference(&self, path: &str) -> Option<ZnodeNote> {
-        let now = self.subject.server.tree.as_ref()?;
+        // The notes speak of the present as what came later.
+        let is_past = Some(self.head) <= self.subject.disk.applied;
+        let now = self.subject.server.tree.as_ref().filter(|_| is_past)?;
         let [own, other] = [self.tree, now].map(|it| it.node(path).map(|it| &it.data));
         (own != other).then(|| ZnodeNote::Differs(value_in(now, path)))
     }
