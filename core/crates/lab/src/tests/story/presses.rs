@@ -73,6 +73,7 @@ fn one_press_plays_a_restore_record_by_record_and_step_by_step_stops_at_each() {
         let all = lines.iter().filter(|line| line.contains("replays"));
         all.cloned().collect::<Vec<_>>()
     };
-    assert!(replays(&shown).len() >= 3, "{shown:#?}");
+    // The snapshot has e1·4, and the restore stops after e1·6.
+    assert_eq!(replays(&shown).len(), 2, "{shown:#?}");
     assert_eq!(replays(&stops), replays(&shown));
 }

@@ -77,9 +77,9 @@ fn a_script_or_an_address_names_the_server() {
 #[test]
 fn the_commands_of_a_plain_script_choose_its_view_and_server() {
     for (commands, layout) in [
-        ("crash 2\n", Servers),
-        ("snapshot 3\ncrash 2\n", storage(3)),
-        ("crash 2\nsnapshot 3\n", storage(2)),
+        ("crash 2 process\n", Servers),
+        ("snapshot 3\ncrash 2 process\n", storage(3)),
+        ("crash 2 process\nsnapshot 3\n", storage(2)),
         (BACKUP, storage(2)),
         ("snapshot 3\ncut 1 2\n", Servers),
     ] {

@@ -75,6 +75,13 @@ impl LineContext<'_> {
             .incidents
             .iter()
             .filter(|it| !self.is_in_routine(it, subject));
+        // An election that is folded into a catch-up is told first, as it happened first.
+        if has_winner && *subject == MoveSubject::Folded(FoldableActivity::CatchUp) {
+            let (won, later) = untold.partition(|it| matches!(it, Incident::Won(_)));
+            let won = incident::told(None, won, self.world);
+            let later = incident::told(lead, later, self.world);
+            return phrase!("{won} {later}", "{won}{later}"; won, later);
+        }
         incident::told(lead, untold.collect(), self.world)
     }
 
