@@ -1,7 +1,7 @@
 //! Checks that the stage shows the files and backups that a chapter mentions, both in a teacher's lesson and in the bundled ones.
 
 use super::stage::forward;
-use super::stage_pictures::{Seen, at, moves_of, seen_in};
+use super::stage_pictures::{Seen, at, moves_of, seen_in, unfolded};
 use zablab_core::lab::Lab;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 
@@ -9,6 +9,8 @@ const LAPTOP: (u32, u32) = (1220, 600);
 /// The stage sizes on a desktop and on a phone while a question is shown.
 const LOW_LAPTOP: (u32, u32) = (1220, 480);
 const LOW_PHONE: (u32, u32) = (378, 240);
+/// Without this setting, a chapter about a backup, a snapshot or a restore gets the storage view.
+const SERVERS: &str = "layout: servers";
 
 /// Opens a lesson that begins by creating three znodes. Each item of `chapters` adds a chapter as `[settings, script, text]`.
 fn lesson(top: &str, chapters: &[[&str; 3]]) -> Lab {
@@ -51,40 +53,51 @@ const DAYS: &str = "name sun: Sunday\nname mon: Monday\nname tue: Tuesday";
 #[test]
 fn backups_show_their_ranges_and_go_by_their_names() {
     let lost = "vault delete mon\nbackup verify tue";
-    let lab = || {
+    let lab = |layout: &str| {
         lesson(
-            DAYS,
+            &format!("{DAYS}\n{layout}"),
             &[
                 ["", CHAIN, "See `/limit` and `/mode`."],
                 ["", lost, "A gap."],
             ],
         )
     };
-    let seen = chapters(lab(), LOW_LAPTOP);
+    let seen = chapters(lab(SERVERS), LOW_LAPTOP);
     assert!(seen[0].says("vault/sun", "Sunday") && seen[0].says("vault/sun", "up to e1·4"));
     assert!(seen[0].says("vault/mon", "Sunday + e1·5"));
     assert!(seen[0].says("vault/mon", "incremental, 80 B"));
     assert!(seen[1].says("vault/mon", "deleted") && seen[1].says("vault/tue", "✕ needs Monday"));
-    let low = &chapters(lab(), LOW_PHONE)[1];
-    assert_eq!(
-        low.states("backup"),
-        ["sun whole", "mon deleted", "tue unusable"]
-    );
+    let stored = &chapters(lab(""), LOW_LAPTOP)[1];
+    assert!(stored.says("backup/mon", "Monday") && stored.says("backup/tue", "✕ needs Monday"));
+    assert!(stored.says("upper/instead", "‘Monday’ is missing"));
+    for layout in [SERVERS, ""] {
+        let low = &chapters(lab(layout), LOW_PHONE)[1];
+        assert_eq!(
+            low.states("backup"),
+            ["sun whole", "mon deleted", "tue unusable"]
+        );
+    }
     let refusal =
         "A trial restore of the backup ‘Tuesday’ fails. It rests on ‘Monday’, which is gone.";
-    assert_eq!(seen[1].line, refusal);
-    at(&moves_of(lab()), "The backup ‘Sunday’ is complete");
+    assert_eq!([&seen[1].line, &stored.line], [refusal; 2]);
+    at(&moves_of(lab("")), "The backup ‘Sunday’ is complete");
 }
 
 #[test]
 fn a_backup_says_how_far_it_reaches_and_whether_it_has_a_log() {
     let script = "snapshot 1\nrun 1s\na set /limit \"200\"\nuntil quiet\nbackup full from=1 as=b\nuntil backup b whole";
     let streamed = "backup hot from=2 as=c\nrun 1s";
-    let lab = lesson(
-        "",
-        &[["show: b", script, "One."], ["show: c", streamed, "Two."]],
-    );
-    let seen = chapters(lab, LAPTOP);
+    let all = [["show: b", script, "One."], ["show: c", streamed, "Two."]];
+    let stored = chapters(lesson("", &all), LAPTOP);
+    for text in ["full", "snapshot e1·4", "e1·5", "/limit: 200"] {
+        assert!(stored[0].says("backup/b/", text), "{text}");
+    }
+    assert!(stored[0].mentions("backup/b/znodes", "/limit: 100"));
+    assert!(stored[1].mentions("backup/c/znodes", "/limit: 200"));
+    for text in ["streamed, no log", "snapshot e1·5"] {
+        assert!(stored[1].says("backup/c/", text), "{text}");
+    }
+    let seen = chapters(lesson(SERVERS, &all), LAPTOP);
     assert!(seen[0].says("vault/b/tab", "up to e1·5") && seen[0].mentions("vault/b/tab", "full"));
     assert!(seen[1].says("vault/c/tab", "up to e1·5") && seen[1].mentions("vault/c/tab", "no log"));
 }
@@ -102,7 +115,7 @@ fn a_low_vault_shows_five_backups_and_each_after_the_first_is_one_move() {
 }
 
 #[test]
-fn a_snapshot_that_a_chapter_shows_gets_a_close_up_of_what_the_text_speaks_of() {
+fn a_snapshot_that_a_chapter_shows_has_what_the_text_speaks_of() {
     let script = "repeat 3 snapshot $i\nrun 1s\na set /mode \"paused\"\nuntil quiet";
     let chapter = [
         "show: S2/snapshot.100000004",
@@ -110,7 +123,10 @@ fn a_snapshot_that_a_chapter_shows_gets_a_close_up_of_what_the_text_speaks_of() 
         "The snapshot has the old `/mode`.",
     ];
     for size in [LAPTOP, LOW_PHONE] {
-        let seen = &chapters(lesson("", &[chapter]), size)[0];
+        let stored = &chapters(lesson("", &[chapter]), size)[0];
+        assert!(stored.says("snapshot/", "/mode: live"), "{size:?}");
+        assert!(stored.says("znode/mode", "/mode: paused"), "{size:?}");
+        let seen = &chapters(lesson(SERVERS, &[chapter]), size)[0];
         assert!(seen.says("close-up/snapshot/S2", "/mode: live"), "{size:?}");
         assert!(seen.says("S2/znode", "/mode: paused"), "{size:?}");
     }
@@ -187,7 +203,13 @@ fn a_backup_copied_onto_all_servers_is_a_restore_and_onto_two_a_loss() {
     let cost = "All disks were set back to e1·4 by hand; given up: /db: test, /limit: 200";
     assert!(seen[2].says("restore", cost));
     assert!(seen[3].states("cause").is_empty());
-    assert_eq!(after(2)[3].states("cause"), ["cause broken"]);
+    // After the restore, the servers reuse epoch 2. `aside` must still show the data of its time.
+    assert!(
+        seen[3].mentions("backup/aside", "/db: test") && seen[3].says("backup/old", "/db: db-a")
+    );
+    for seen in &after(2)[2..] {
+        assert_eq!(seen.states("cause"), ["cause broken"]);
+    }
 }
 
 #[test]
@@ -195,11 +217,13 @@ fn a_restore_says_how_long_no_write_succeeded_once_one_does() {
     let script = "backup full from=1 as=b\nuntil backup b whole\na set /limit \"200\"\nuntil reply a OK\n\
         repeat 3 crash $i power\nrun 8s\nrestore b to=1,2,3\nuntil leader\nuntil session a connected\n\
         a set /db \"db-b\"\nuntil reply a OK\nexpect rto 10500ms\nexpect not rto 9500ms";
-    let moves = moves_of(lesson("", &[["", script, "Back."]]));
     let cost = "✓ Restored to e1·4; given up: /limit: 200";
-    assert!(at(&moves, "change to the restored files").says("restore", cost));
-    let end = &moves[moves.len() - 1];
-    assert!(end.says("restore", &format!("{cost}; no write succeeded for 10 s")));
+    for (layout, key) in [(SERVERS, "restore"), ("", "upper/remark")] {
+        let moves = moves_of(lesson(layout, &[["", script, "Back."]]));
+        assert!(at(&moves, "change to the restored files").says(key, cost));
+        let end = &moves[moves.len() - 1];
+        assert!(end.says(key, &format!("{cost}; no write succeeded for 10 s")));
+    }
 }
 
 #[test]
@@ -305,7 +329,12 @@ fn a_second_restore_does_not_give_up_again_what_the_first_has() {
 fn a_restore_stages_its_files_and_the_servers_show_their_data_before_any_ballot() {
     let restore = "restore tue to=1,2,3 until=1.5\nuntil leader\nuntil session a connected";
     // Without names for the backups, the lesson shows other elections vote by vote.
-    let moves = moves_of(lesson("", &[["", CHAIN, "Saved."], ["", restore, "Back."]]));
+    let all = [["", CHAIN, "Saved."], ["", restore, "Back."]];
+    let stored = moves_of(lesson("", &all));
+    let last = at(&stored, "Here it stops, before e1·6 (setData /mode)");
+    assert!(last.says("znode/limit", "/limit: 200") && last.says("znode/mode", "/mode: live"));
+    assert!(last.mentions("upper/remark", "Restoring to e1·5"));
+    let moves = moves_of(lesson(SERVERS, &all));
     let last = at(&moves, "Here it stops, before e1·6 (setData /mode)");
     assert!(
         last.mentions("restore", "Restoring to e1·5") && last.says("S1/znode", "/mode: paused")
@@ -330,9 +359,18 @@ fn a_restore_stages_its_files_and_the_servers_show_their_data_before_any_ballot(
 
 #[test]
 fn data_that_a_question_hides_is_covered() {
-    let seen = &chapters(Lab::open_story(Some("undo-a-delete")), LAPTOP)[0];
-    assert!(seen.says("S1/cover", "data hidden"));
-    assert!(seen.states("znode").is_empty() && !seen.says("", "/routes: eu,us"));
+    for (lab, key, text) in [
+        (unfolded("undo-a-delete"), "S1/cover", "data hidden"),
+        (
+            Lab::open_story(Some("undo-a-delete")),
+            "upper/instead",
+            "hidden",
+        ),
+    ] {
+        let seen = &chapters(lab, LAPTOP)[0];
+        assert!(seen.says(key, text), "{key}");
+        assert!(seen.states("znode").is_empty() && !seen.mentions("", "/routes: eu,us"));
+    }
 }
 
 #[test]

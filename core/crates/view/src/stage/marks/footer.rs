@@ -2,12 +2,51 @@
 //! a broken guarantee.
 
 use super::{Layer, MarkCollector, restore_words, trial_words};
+use crate::Lang;
 use crate::stage::draw::Shape;
 use crate::stage::facts::cause::BreachCause;
 use crate::stage::facts::restore::RestoreKind;
+use crate::stage::facts::scene::Scene;
 use crate::stage::facts::transfer::Cargo;
 use crate::stage::layout::geometry::{Area, area, point, within};
 use crate::stage::layout::width::bold;
+use crate::stage::story::Overlay;
+
+/// The value of `data-state` for the cause of a broken guarantee, and its label, longest first.
+pub(crate) fn cause_words(
+    cause: &BreachCause,
+    scene: &Scene,
+    overlay: &Overlay,
+    lang: Lang,
+) -> (&'static str, Vec<String>) {
+    let (state, texts) = match () {
+        () if overlay.is_safe_again => (
+            "over",
+            vec![
+                lang.pick(
+                    "Committed writes were in danger, and are safe again",
+                    "已提交的写入曾有危险，现在又安全了",
+                ),
+                lang.pick("Safe again", "又安全了"),
+            ],
+        ),
+        () if cause.is_past(scene.steps) => (
+            "earlier",
+            vec![
+                lang.pick(
+                    "A guarantee broke before this restore",
+                    "保证在这次恢复之前就已被破坏",
+                ),
+                lang.pick("Broken earlier", "此前已被破坏"),
+            ],
+        ),
+        () => (
+            "broken",
+            cause.texts.iter().map(|it| it.get(lang)).collect(),
+        ),
+    };
+    (state, texts.into_iter().map(str::to_owned).collect())
+}
 
 impl MarkCollector<'_> {
     /// Adds the footer, the strip below the disks. Returns false if it adds nothing, so that the caller can put a legend
@@ -74,32 +113,8 @@ impl MarkCollector<'_> {
     fn cause(&mut self, cause: &BreachCause) {
         let (plan, m) = (self.plan, self.plan.metrics);
         let (first, last) = self.columns.extent();
-        let lang = plan.lang;
-        let over = match () {
-            () if self.overlay.is_safe_again => Some((
-                "over",
-                [
-                    lang.pick(
-                        "Committed writes were in danger, and are safe again",
-                        "已提交的写入曾有危险，现在又安全了",
-                    ),
-                    lang.pick("Safe again", "又安全了"),
-                ],
-            )),
-            () if cause.is_past(self.scene.steps) => Some((
-                "earlier",
-                [
-                    lang.pick(
-                        "A guarantee broke before this restore",
-                        "保证在这次恢复之前就已被破坏",
-                    ),
-                    lang.pick("Broken earlier", "此前已被破坏"),
-                ],
-            )),
-            () => None,
-        };
-        if let Some((state, texts)) = over {
-            let texts = texts.map(str::to_owned);
+        let (state, texts) = cause_words(cause, self.scene, self.overlay, plan.lang);
+        if state != "broken" {
             return self.flag(("cause", state), (first + last) / 2.0, &texts, "hue-slate");
         }
         let column = cause.server.and_then(|it| self.columns.server(it));
@@ -135,12 +150,7 @@ impl MarkCollector<'_> {
                 );
             }
         }
-        let texts: Vec<String> = cause
-            .texts
-            .iter()
-            .map(|it| it.get(plan.lang).to_owned())
-            .collect();
         let x = column.map_or((first + last) / 2.0, |it| it.middle());
-        self.flag(("cause", "broken"), x, &texts, "hue-loss");
+        self.flag(("cause", state), x, &texts, "hue-loss");
     }
 }

@@ -29,6 +29,7 @@ mod vault;
 pub(crate) use backup::{BackupWords, backup_name, backup_words, state_word as backup_state};
 pub(crate) use client::{client_status, name_staleness};
 pub(crate) use delays::delay_words;
+pub(crate) use footer::cause_words;
 pub(crate) use pile::Pile;
 pub(crate) use restore::{restore_words, trial_words};
 pub(crate) use server::{role_words, server_state, server_token};

@@ -6,8 +6,9 @@ use super::words;
 use super::znodes::{ShownZnode, ZnodeNote};
 use crate::panels::inspect::target::Target;
 use crate::stage::draw::TileTrim;
+use crate::stage::facts::cause::BreachCause;
 use crate::stage::layout::geometry::{Area, area, point};
-use crate::stage::marks::{Layer, backup_name};
+use crate::stage::marks::{Layer, backup_name, cause_words};
 use crate::stage::svg::TextAnchor;
 use zablab_store::base::Order;
 use zablab_store::tree::{DataTree, Database};
@@ -103,7 +104,19 @@ impl Sheet<'_> {
                 Ink(false, class),
             );
         }
-        let (texts, ink) = self.remark();
+        let (mut texts, mut ink) = self.remark();
+        let (shot, overlay) = (subject.shot, &subject.shot.overlay);
+        let cause = BreachCause::shown(&shot.outline.causes, subject.scene.steps)
+            .filter(|_| is_own && texts.is_empty() && !overlay.asks && !overlay.asks_later)
+            .map(|it| cause_words(it, subject.scene, overlay, lang));
+        if let Some((state, said)) = &cause {
+            texts.clone_from(said);
+            ink = if *state == "broken" {
+                Ink::LOSS
+            } else {
+                Ink::QUIET
+            };
+        }
         if self
             .text(
                 "upper/remark",
@@ -130,6 +143,14 @@ impl Sheet<'_> {
                     break;
                 }
             }
+        }
+        if let Some((state, _)) = cause
+            && let Some(mark) = self
+                .marks
+                .last_mut()
+                .filter(|it| &*it.key == "upper/remark")
+        {
+            mark.data = Some(("cause", "cause".to_owned(), state));
         }
     }
 
