@@ -304,13 +304,28 @@ fn the_key_has_only_the_marks_of_the_pictures() {
 
 #[test]
 fn a_named_znode_without_room_is_drawn_below_the_servers() {
-    let html = bundled("full-and-incremental");
-    let mut pictures = html
-        .split("</svg>")
-        .filter(|it| it.contains(">Snapshot in ‘Log first’<"));
-    assert!(pictures.any(|it| it.contains(">/db: db-a<") && it.contains(">/routes: eu,us<")));
+    let html = bundled("dirty-snapshot-shipped");
+    let mut pictures = html.split("</svg>");
+    let picture = pictures.find(|it| it.contains(">Memory of S3<"));
+    let picture = picture.expect("a narrow picture has no room for them");
+    for number in 0..3 {
+        assert!(picture.contains(&format!(">/trunc/lost{number}: never committed?<")));
+    }
     // Here the columns are wide enough, so the memories grow instead.
     assert!(!bundled("automatic-recovery").contains(">Memory of"));
+}
+
+#[test]
+fn the_tree_of_an_unusable_backup_is_drawn_at_both_widths() {
+    let html = bundled("full-and-incremental");
+    let parts = [
+        ">Log first<",
+        ">snapshot only<",
+        ">/db: db-a<",
+        ">/routes: eu,us<",
+    ];
+    let has_all = |picture: &&str| parts.iter().all(|it| picture.contains(it));
+    assert_eq!(html.split("</svg>").filter(has_all).count(), 2);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use zablab_core::base::rng::{Dice, Subject};
-use zablab_core::base::{Duration, Lang, StepId};
+use zablab_core::base::{Duration, Lang, ServerId, StepId};
 use zablab_core::history::Timeline;
 use zablab_core::protocol::Decision;
 use zablab_core::scenario::{Runner, parse};
@@ -12,7 +12,7 @@ use zablab_tests::{Extent, outages, scripts, sweep};
 use zablab_view::incidents::{Incident, MessageFault};
 use zablab_view::moves::{self, Focus, Move, MoveEvent, MoveKind, MovePosition};
 use zablab_view::stage::StageLayout::{Clients, Messages, Servers};
-use zablab_view::stage::{Stage, StageLayout, Story};
+use zablab_view::stage::{Stage, StageLayout, Story, default_storage_server};
 use zablab_view::writes::Notes;
 
 use super::claims::kind;
@@ -154,9 +154,13 @@ fn tells_faults(run: &Played<'_>, moves: &[Move], on_servers: &[Move]) -> Verdic
     Ok(())
 }
 
-fn joins_like_events(moves: &[Move]) -> Verdict {
+/// The server that a storage view shows replays record by record.
+fn joins_like_events(moves: &[Move], shown: Option<ServerId>) -> Verdict {
     for [one, next] in moves.array_windows() {
-        let replays = |it: &Move| it.topic.has(MoveEvent::Replay);
+        let replays = |it: &Move| {
+            it.topic.has(MoveEvent::Replay)
+                && shown.is_none_or(|id| !it.topic.servers.contains(&id))
+        };
         ensure!(!(replays(one) && replays(next)), next.at, next.line.en);
         let is_alike = |event| {
             [one, next]
@@ -191,6 +195,7 @@ fn keeps_the_rules(run: &Played<'_>) -> Verdict {
     let on_servers = moves_in(run.timeline, Servers, plain());
     for layout in StageLayout::ALL {
         let moves = moves_in(run.timeline, layout, plain());
+        let shown = (layout.is_storage()).then(|| default_storage_server(run.timeline));
         let is_true = match layout {
             Clients => Ok(()),
             _ => check_moves(run, &moves, &mut BTreeSet::new()),
@@ -198,7 +203,7 @@ fn keeps_the_rules(run: &Played<'_>) -> Verdict {
         is_true
             .and_then(|()| shows_causes_first(run, &moves))
             .and_then(|()| tells_faults(run, &moves, &on_servers))
-            .and_then(|()| joins_like_events(&moves))
+            .and_then(|()| joins_like_events(&moves, shown))
             .and_then(|()| joins_late_acks(run, &moves))
             .map_err(|why| format!("{layout:?}: {why}"))?;
     }

@@ -34,7 +34,13 @@ fn picture(settings: &str, text: &str) -> Picture {
 #[test]
 fn a_lost_log_is_drawn_alike_in_any_wording() {
     let listed = picture("", "An operator deletes a log file of S1.");
-    assert!(listed.to_svg("").contains("files of S1"));
+    let file = [
+        ("kind", "file"),
+        ("id", "S1/log.100000001"),
+        ("state", "deleted"),
+    ];
+    let file = file.map(|(name, value)| format!(r#"data-{name}="{value}""#));
+    assert!(listed.to_svg("").contains(&file.join(" ")));
     assert_eq!(picture("", "An operator deletes a logfile of S1."), listed);
     assert_eq!(picture("", "运维人员删除了 S1 的一个日志文件。"), listed);
     assert_ne!(picture("", "S1 has another profile."), listed);

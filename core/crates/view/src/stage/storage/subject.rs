@@ -112,14 +112,21 @@ impl<'a> Subject<'a> {
 
     /// The records that the next chapter names.
     pub(super) fn named_records(&self) -> Vec<Zxid> {
-        let own = self.id_of("");
-        let words = self.story().pointed_at(self.scene.steps);
-        let named = words.filter_map(|it| Zx::named(it.trim_prefix(&own)));
         let highlighted = self.scene.named.iter().zip(&self.scene.named_zxids);
         let highlighted = highlighted
             .filter(|(id, _)| id.is_some_and(|it| self.scene.highlighted.contains(&it)))
             .filter_map(|(_, zxid)| *zxid);
-        named.map(Zxid::from).chain(highlighted).collect()
+        let mut all = self.pointed_records();
+        all.extend(highlighted);
+        all
+    }
+
+    /// The records that the chapter names, except those of other servers.
+    fn pointed_records(&self) -> Vec<Zxid> {
+        let own = self.id_of("");
+        let words = self.story().pointed_at(self.scene.steps);
+        let named = words.filter_map(|it| Zx::named(it.trim_prefix(&own)));
+        named.map(Zxid::from).collect()
     }
 
     pub(super) fn trial_input(&self) -> TrialInput<'a> {
@@ -148,7 +155,7 @@ impl<'a> Subject<'a> {
 
     /// The record that a chapter names beside the word `bytes`.
     pub(super) fn authored_bytes(&self) -> Option<UpperBox> {
-        self.named_records().into_iter().find_map(|zxid| {
+        self.pointed_records().into_iter().find_map(|zxid| {
             let (file, run) = self.disk.runs().rfind(|(_, it)| it.contains(zxid))?;
             let sound = self.disk.records((file, run.clone()), zxid).next();
             let offset = sound.map_or(run.offset_before(zxid).0, |it| it.0);
