@@ -214,15 +214,17 @@ fn each_of_many_disks_without_myid_opens_in_the_storage_view_and_the_run_stays()
     bring_files(&mut lab, &Vec::from_iter((0..11).flat_map(copy)));
     let opened = |lab: &Lab| {
         let it = lab.opened_disk()?;
-        Some((it.index, it.first, it.shot.layout()))
+        Some((it.index, it.shot.layout()))
     };
     let storage = |id| StageLayout::Storage(Some(ServerId(id)));
-    assert_eq!(opened(&lab), Some((0, 0, storage(1))));
-    for (index, first, id) in [(8, 0, 9), (10, 9, 2)] {
-        lab.dispatch(Action::OpenDisk(Some(index)));
-        assert_eq!(opened(&lab), Some((index, first, storage(id))));
-    }
-    lab.dispatch(Action::OpenDisk(Some(11)));
+    assert_eq!(opened(&lab), Some((0, storage(1))));
+    lab.dispatch(Action::OpenDisk(Some(8)));
+    assert_eq!(opened(&lab), Some((8, storage(9))));
+    // An import keeps nine disks, and names the others.
+    let notes = lab.imported().expect("the disks are shown").notes.clone();
+    let names_the_rest = notes.iter().any(|it| it.en.contains("copy10"));
+    assert!(names_the_rest, "{notes:?}");
+    lab.dispatch(Action::OpenDisk(Some(9)));
     assert_eq!(opened(&lab), None);
     lab.dispatch(Action::Judge(Profile::V3_9_4));
     finish(&mut lab);

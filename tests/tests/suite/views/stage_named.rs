@@ -79,25 +79,38 @@ fn a_sandbox_counts_a_parent_that_it_does_not_draw() {
 
 /// The picture at a chapter, with the questions before it answered.
 fn at_chapter(id: &str, chapter: &str, size: (u32, u32)) -> Seen {
+    seen_in(&lab_at(id, chapter), size)
+}
+
+fn lab_at(id: &str, chapter: &str) -> Lab {
     let mut lab = Lab::open_story(Some(id));
     let is_there = |story: StoryView| story.here && story.chapters[story.number - 1].id == chapter;
     while !is_there(lab.story_view()) {
         assert!(forward(&mut lab), "{id} has no {chapter}");
     }
-    seen_in(&lab, size)
+    lab
 }
 
 #[test]
 fn a_phone_shows_the_evidence_of_the_lessons_on_backups() {
     let phone = |id, chapter| at_chapter(id, chapter, (WIDTH, 320));
     let deleted = phone("cold-and-hot-backup", "real");
-    assert_eq!(deleted.states("close-up"), ["S1,S2/routes memory"]);
-    assert!(deleted.mentions("close-up", "znode-gone"));
-    let counting = at_chapter("where-a-write-lives", "logged", (WIDTH, 365));
+    let znodes = deleted.states("znode");
+    assert!(znodes.contains(&"S2/routes deleted".into()), "{znodes:?}");
+    assert!(deleted.mentions("znode/routes", "znode-gone"));
+
+    let mut lab = lab_at("where-a-write-lives", "logged");
+    let logged = seen_in(&lab, (WIDTH, 365));
+    assert!(logged.says("znode/limit", "/limit: 100"));
+    assert!(logged.says("S2/last", "e1·5") && logged.says("S3/last", "e1·5"));
+    // Only the row of servers counts ACKs.
+    lab.dispatch(Action::Layout(StageLayout::Servers));
+    let counting = seen_in(&lab, (WIDTH, 365));
     assert!(counting.says("S3/znode", "/limit: 100") && counting.mentions("S3/acks", "S3"));
+
     let recovered = phone("crash-during-backup", "recovered");
-    assert!(recovered.says("S1/snapshot", "snapshot.0"));
-    assert!(recovered.says("S1/snapshot", "unfinished"));
+    assert!(recovered.mentions("snapshot/", ">snapshot.0"));
+    assert!(recovered.mentions("snapshot/", "unfinished<"));
 }
 
 #[test]
@@ -205,7 +218,7 @@ impl Drawn {
                     StageLayout::Clients => self.has_card(&path) || self.scrolls && shows_one,
                     StageLayout::Messages => self.has_word(&path),
                     StageLayout::Servers => self.has_znode(server, &path, &value),
-                    StageLayout::Storage(_) => self.has_card(&path),
+                    StageLayout::Storage(_) => self.has_card(&format!("{}{path}", server.id)),
                 };
                 require(is_shown, format!("{} lacks {path}: {value}", server.id));
             }

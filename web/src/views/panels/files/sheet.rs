@@ -26,11 +26,11 @@ pub(crate) fn DiskSheet(props: &Props) -> Html {
     // The picture is a still, so it does not share the clock of the run's stages.
     let stages = use_memo((), |()| Stages::default());
     let (lang, disks) = (context.lang, &props.view.disks);
-    let OpenedDisk { index, first, shot } = props.opened.clone();
+    let OpenedDisk { index, shot } = props.opened.clone();
     let disk = &disks[index];
     let on_tab = context
         .act
-        .reform(move |id: ServerId| Action::OpenDisk(Some(first + usize::from(id.0) - 1)));
+        .reform(|id: ServerId| Action::OpenDisk(Some(usize::from(id.0) - 1)));
     // Both buttons lead to the Files panel, which says what a choice of disks would lose.
     let leading_to = |word: Word, id, css: String| {
         let onclick = callback!([node], move |_| {

@@ -18,7 +18,7 @@ use crate::features::disks::export::loaded;
 use crate::run::Run;
 
 /// The maximum number of servers that can get a disk.
-pub(super) const SERVERS_MAX: usize = 9;
+const SERVERS_MAX: usize = 9;
 
 impl Imports {
     /// Returns the script of a new ensemble, and the disks that it loads. `plan` holds the index of an imported disk, or

@@ -24,9 +24,9 @@ use zablab_sim::protocol::Profile;
 use zablab_store::base::Text;
 use zablab_store::storage::FileEvent;
 use zablab_view::import::ImportedDiskView;
+use zablab_view::stage::Shot;
 
 use self::judging::{HashedDisk, Judging};
-use self::opened::DiskGroup;
 pub use self::opened::OpenedDisk;
 use self::sorting::{Refused, Sorting};
 use crate::base::notice::{CurrentNotice, NoticeKind};
@@ -75,8 +75,8 @@ pub(crate) struct Imports {
     /// The files of the disks in `shown`.
     disks: Vec<HashedDisk>,
     opened: Option<OpenedDisk>,
-    /// The picture from which a disk was last opened.
-    group: Option<DiskGroup>,
+    /// The picture of all disks, from which each is opened.
+    still: Option<Shot>,
     /// The disks that were imported in order to restore a saved run.
     restored: Images,
 }
@@ -179,7 +179,7 @@ impl Imports {
     pub(crate) fn close(&mut self) {
         self.stop();
         (self.shown, self.disks) = (None, Vec::new());
-        (self.opened, self.group) = (None, None);
+        (self.opened, self.still) = (None, None);
     }
 
     /// Recovers the imported disks again, by the rules of another ZooKeeper release.
@@ -218,7 +218,7 @@ impl Imports {
         match judging.goal {
             Purpose::Show => {
                 self.shown = Some(Arc::new(judging.view));
-                (self.disks, self.group) = (judging.disks, None);
+                (self.disks, self.still) = (judging.disks, None);
                 let opened = self.opened.take().map(|it| it.index);
                 self.open(opened.or(judging.is_new.then_some(0)));
                 None

@@ -8,23 +8,14 @@ use zablab_view::stage::{Layouts, Overlay, Presentation, Shot, Stage, StageLayou
 use zablab_view::writes::Notes;
 
 use super::Imports;
-use super::adopt::{SERVERS_MAX, ensemble};
+use super::adopt::ensemble;
 
 /// The imported disk that the reader looks at.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OpenedDisk {
-    /// Its index in [`super::ImportView::disks`].
+    /// Its index in [`super::ImportView::disks`]. The disk with index 0 has the tab of S1.
     pub index: usize,
-    /// The index of the disk on the tab of S1. A picture has tabs for nine disks at most.
-    pub first: usize,
     pub shot: Arc<Shot>,
-}
-
-/// The picture of the disks that share a row of tabs.
-#[derive(Clone, Debug)]
-pub(super) struct DiskGroup {
-    first: usize,
-    still: Shot,
 }
 
 impl Imports {
@@ -37,14 +28,12 @@ impl Imports {
         self.opened = index.and_then(|index| self.picture(index));
     }
 
-    /// Only this disk's log is replayed. The files of its group are read once, for all tabs.
+    /// Only this disk's log is replayed. The files of all disks are read once, for the tabs.
     fn picture(&mut self, index: usize) -> Option<OpenedDisk> {
         let shown = self.shown.as_ref().filter(|it| index < it.disks.len())?;
-        let first = index - index % SERVERS_MAX;
-        let layout = StageLayout::Storage(Some(ServerId((index - first) as u8 + 1)));
-        self.group.take_if(|it| it.first != first);
-        let group = self.group.get_or_insert_with(|| {
-            let disks = self.disks[first..].iter().take(SERVERS_MAX);
+        let layout = StageLayout::Storage(Some(ServerId(index as u8 + 1)));
+        let still = self.still.get_or_insert_with(|| {
+            let disks = self.disks.iter();
             let mut config = ensemble(disks.len(), shown.profile);
             config.stopped = config.machines().collect();
             let timeline = Timeline::of_disks(Arc::new(config), disks.map(|it| &*it.image));
@@ -56,14 +45,13 @@ impl Imports {
                 ..Story::default()
             };
             let stage = Stage::of(&timeline, &Notes::default(), 0..0, &[], story);
-            let still = stage.still(0, Overlay::default());
-            DiskGroup { first, still }
+            stage.still(0, Overlay::default())
         });
-        let shot = group.still.clone().presented(Presentation {
+        let shot = still.clone().presented(Presentation {
             layout,
             ..Presentation::default()
         });
         let shot = Arc::new(shot.replayed_to_end());
-        Some(OpenedDisk { index, first, shot })
+        Some(OpenedDisk { index, shot })
     }
 }
