@@ -88,7 +88,7 @@ fn scenario(id: &str) -> Vec<Seen> {
 
 pub(super) fn unfolded(id: &str) -> Lab {
     let mut lab = Lab::open_story(Some(id));
-    lab.dispatch(Action::Layout(StageLayout::Servers));
+    lab.dispatch(Action::KeepLayout(StageLayout::Servers));
     lab
 }
 
@@ -149,14 +149,21 @@ fn a_verification_blames_one_backup_and_those_that_rest_on_it_are_unusable() {
     let script = "zablab 1\nensemble servers=3\nuntil quiet\nclient a\nuntil quiet\nbeat start\n\
         backup full from=1 as=b1\nrun 1s\na create /p\nrun 1s\nbackup incremental from=1 parent=b1 as=b2\nrun 1s\n\
         a create /q\nrun 1s\nbackup incremental from=1 parent=b2 as=b3\nrun 1s\nvault flip b2 file=log.100000001 offset=20 bit=0\nbeat flipped\nbackup verify b3\nbeat end\n";
-    let mut lab = Lab::new(script).expect("it is valid");
-    lab.ask_questions(true);
-    let moves = moves_of(lab);
-    let whole = ["b1 whole", "b2 whole", "b3 whole"];
-    assert_eq!(at(&moves, "flips").states("backup"), whole);
-    let end = moves.last().expect("it has moves");
-    assert!(end.says("vault/b2", "✕ damaged") && end.says("vault/b3", "✕ needs b2"));
-    assert!(end.states("backup").contains(&"b1 whole".to_owned()));
+    for (layout, key) in [
+        (StageLayout::Servers, "vault"),
+        (StageLayout::Storage(None), "backup"),
+    ] {
+        let mut lab = Lab::new(script).expect("it is valid");
+        lab.ask_questions(true);
+        lab.dispatch(Action::KeepLayout(layout));
+        let moves = moves_of(lab);
+        let whole = ["b1 whole", "b2 whole", "b3 whole"];
+        assert_eq!(at(&moves, "flips").states("backup"), whole);
+        let end = moves.last().expect("it has moves");
+        assert!(end.says(&format!("{key}/b2"), "✕ damaged"), "{layout:?}");
+        assert!(end.says(&format!("{key}/b3"), "✕ needs b2"), "{layout:?}");
+        assert!(end.states("backup").contains(&"b1 whole".to_owned()));
+    }
 }
 
 #[test]

@@ -334,7 +334,7 @@ const DISASTER: &str = "repeat 3 crash $i power\nrun 8s\nrestore tue to=1,2,3 un
 
 #[test]
 fn backups_show_their_values_and_a_lost_one_is_the_reason_why_a_trial_fails() {
-    let faults = "vault flip tue file=log.100000004 offset=20 bit=0\nvault delete mon\n\
+    let faults = "vault flip tue file=log.100000001 offset=20 bit=0\nvault delete mon\n\
         beat lost\nbackup verify tue\n";
     let moves = all_moves(&run(&format!("{START}{CHAIN}{faults}")));
     let lost = moves.iter().position(|it| it.has("backup", "deleted"));

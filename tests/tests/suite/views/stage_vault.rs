@@ -6,6 +6,7 @@ use super::stage::{BOXES, can_be_read};
 use super::stage_pictures::attribute;
 use zablab_core::base::rng::Subject;
 use zablab_core::base::{Dice, Lang};
+use zablab_core::history::Keep;
 use zablab_core::history::Timeline;
 use zablab_core::model::{Epoch, Zxid};
 use zablab_core::scenario::{Options, Progress, Runner, parse};
@@ -36,7 +37,12 @@ struct Checked {
 
 pub(super) fn played(script: &str) -> Option<Runner> {
     let program = parse(script).expect("it is valid");
-    let mut runner = Runner::new(Arc::new(program), Options::default());
+    // A stage reads the times of its steps from the index, which the page always keeps.
+    let options = Options {
+        keep: Keep::Everything,
+        ..Options::default()
+    };
+    let mut runner = Runner::new(Arc::new(program), options);
     (runner.finish_with(&mut ()) == Progress::Finished).then_some(runner)
 }
 
