@@ -197,6 +197,7 @@ pub(super) fn Hands(props: &Props) -> Html {
                 _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
                 // A lecture keeps the keys that its footer names and that a clicker sends.
                 " " | "ArrowRight" | "ArrowLeft" | "End" if is_lecture => return,
+                "PageDown" | "PageUp" if is_lecture => return,
                 _ if let Some(Press::Head(head)) = layout.all.get(stop).map(|it| &it.press)
                     && let Some(key) = head_key(&key) =>
                 {

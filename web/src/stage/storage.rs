@@ -19,7 +19,8 @@ crate::base::words::words! {
     Head: "Replay head", "重放位置";
     Find: "Find a path in the log", "在日志中查找路径";
     Example: "Find /path", "查找 /路径";
-    NotFound: "No record of this log writes to that path. Check its spelling, or try another server.",
+    NotFound: "No record of this log writes to that path. Check its spelling, or try another \
+     server.",
         "这份日志里没有写这个路径的记录。请检查拼写，或换一台服务器。";
 }
 
@@ -107,6 +108,9 @@ pub(super) fn HeadSlider(props: &HeadProps) -> Html {
             aria-valuenow={now.to_string()}
             aria-valuetext={props.head.said.clone()}
             onfocus={&props.onfocus}
+            // Unlike the stage's buttons, the head takes the focus, so that the arrow keys go on
+            // from where the pointer has left it.
+            onmousedown={|event: MouseEvent| event.stop_propagation()}
             {onpointerdown}
             {onpointermove}
             onpointercancel={&onpointerup}
@@ -125,7 +129,8 @@ pub(super) struct SearchProps {
     pub(super) on_focus: Callback<StorageFocus>,
 }
 
-/// Enter puts the head just before a write to the path, and each further Enter before an earlier one.
+/// Enter puts the head just before a write to the path, and each further Enter before an earlier
+/// one.
 #[component]
 pub(super) fn PathSearch(props: &SearchProps) -> Html {
     let lang = use_page_context().lang;

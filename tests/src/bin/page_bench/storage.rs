@@ -29,7 +29,8 @@ pub(crate) async fn figures(bench: &Bench) -> Vec<Figure> {
 
         page.value(&format!("{HEAD}.focus()")).await;
         let back = format!(
-            "{HEAD}.dispatchEvent(new KeyboardEvent('keydown', {{ key: 'ArrowLeft', bubbles: true }}))"
+            "{HEAD}.dispatchEvent(new KeyboardEvent('keydown', {{ key: 'ArrowLeft', bubbles: true \
+             }}))"
         );
         let mut times = Vec::new();
         for _ in 0..STEPS {

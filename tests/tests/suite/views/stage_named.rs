@@ -29,7 +29,7 @@ fn every_chapter_of_a_course_keeps_what_it_names_on_a_phone() {
             let chapter = &story.chapters[story.number - 1].id;
             let is_hidden = lab.is_asking() && story.question.as_ref().is_some_and(|it| it.quiet);
             let has_map = lab.lesson().is_some_and(|it| it.map_at(chapter).is_some());
-            if story.here && !is_hidden && !has_map && !shot.layout().is_storage() {
+            if story.here && !is_hidden && !has_map {
                 for (height, lang) in HEIGHTS.map(|it| [(it, Lang::En), (it, Lang::Zh)]).concat() {
                     let size = (WIDTH, height.max(shot.height_with_close_ups(WIDTH, lang)));
                     let animation = shot.scrolled(size, lang, None);

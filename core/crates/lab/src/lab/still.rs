@@ -106,7 +106,8 @@ fn bytes_problem(setting: &PictureSetting, all: &[HandoutChapter]) -> Option<Les
     let mut same_moment = all[first.unwrap_or(0)..=at].iter().chain(later);
     let what = if !shot(&all[at])?.has_record_bytes() {
         text!(
-            "No bytes are drawn. Beside “bytes”, name a record as in S1/e1·3. It must be in that server's log.",
+            "No bytes are drawn. Beside “bytes”, name a record as in S1/e1·3. It must be in that \
+             server's log.",
             "没有画出字节。请在 bytes 旁按 S1/e1·3 的格式写出一条记录；它必须在该服务器的日志中。"
         )
     } else if same_moment.any(|it| it.shown != all[at].shown) {

@@ -1,4 +1,5 @@
-//! The layouts that the author of a lesson or a script has chosen, or that follow from what they wrote.
+//! The layouts that the author of a lesson or a script has chosen, or that follow from what they
+//! wrote.
 
 use std::sync::Arc;
 
@@ -146,7 +147,12 @@ pub(crate) const fn replays_backup(command: &Command) -> bool {
 
 fn loses_file(done: &Recorded, timeline: &Timeline) -> bool {
     let loses_name = |step: &Step| {
-        let is_it = |it: &Outcome| matches!(it, Outcome::Died { lost: Some(lost), .. } if !lost.names.is_empty());
+        let is_it = |it: &Outcome| match it {
+            Outcome::Died {
+                lost: Some(lost), ..
+            } => !lost.names.is_empty(),
+            _ => false,
+        };
         step.outcomes.iter().any(is_it)
     };
     let forces_names = timeline.world().config().switches.on(Switch::SyncDirectory);

@@ -213,12 +213,14 @@ impl ToPhrase for Refusal {
                 "只有运行中的 Leader 才能让会话过期，请先用 until leader 等待"
             ),
             Self::NoSnapshot(s, others) if others.is_empty() => phrase!(
-                "server {n} has no usable snapshot; back up another server, or write `snapshot {n}` and `until quiet` first",
+                "server {n} has no usable snapshot; back up another server, or write `snapshot \
+                 {n}` and `until quiet` first",
                 "服务器 {n} 没有可用的快照。请备份其他服务器，或先写 snapshot {n} 和 until quiet";
                 n = s.0
             ),
             Self::NoSnapshot(s, others) => phrase!(
-                "server {n} lacks that snapshot, or cannot recover from it; choose one of these: {list}",
+                "server {n} lacks that snapshot, or cannot recover from it; choose one of these: \
+                 {list}",
                 "服务器 {n} 没有这份快照，或无法从它恢复。可以改用：{list}";
                 n = s.0, list = Vec::from_iter(others.iter().map(Zxid::to_string)).join(", ")
             ),

@@ -274,12 +274,13 @@ fn findings(
         let class = if line.unusual { "odd" } else { "" };
         element("li", class, line.text.get(lang).into())
     });
+    let report = element("ol", "freport", report.collect());
     html! {
         <>
             { verdict_line(lang, verdict) }
             { line("znote", words::facts(lang, disk, verdict)) }
             { warnings(lang, verdict) }
-            { folded(open, Word::Report.get(lang).to_owned(), element("ol", "freport", report.collect())) }
+            { folded(open, Word::Report.get(lang).to_owned(), report) }
         </>
     }
 }

@@ -17,8 +17,9 @@ pub(crate) struct LayoutChoice {
     pub(crate) layout: Option<StageLayout>,
     /// The server whose tab was pressed last, and the chapter in which that was.
     pub(crate) tab: Option<(ServerId, Option<Beat>)>,
-    /// The restore that the reader has asked for since their last switch. It brings the storage view
-    /// only while it is part of the shown run, so every way of taking it back also leaves that view.
+    /// The restore that the reader has asked for since their last switch. It brings the storage
+    /// view only while it is part of the shown run, so every way of taking it back also leaves that
+    /// view.
     pub(crate) restore: Option<Recorded>,
 }
 
@@ -63,7 +64,8 @@ impl ReaderState {
         }
     }
 
-    /// In a task, the reader must reach every server and client, which the storage view does not draw.
+    /// In a task, the reader must reach every server and client, which the storage view does not
+    /// draw.
     pub(crate) fn authored_layout(&self, run: &Run, chapter: Option<&Beat>) -> StageLayout {
         match run.authored_layout(chapter) {
             StageLayout::Storage(_) if self.task_start(run).is_some() => StageLayout::Servers,

@@ -307,7 +307,8 @@ impl Vault {
         Ok(manifests.map(link).collect())
     }
 
-    /// Reassembles the files of a backup and its ancestors, as they were in the server's `version-2` directory.
+    /// Reassembles the files of a backup and its ancestors, as they were in the server's
+    /// `version-2` directory.
     pub fn put_together(&self, name: &str) -> Result<BTreeMap<FileName, Content>, Refusal> {
         let refused = |why| Refusal::NotRestorable {
             name: name.to_owned(),

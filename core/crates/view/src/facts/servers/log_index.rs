@@ -36,7 +36,8 @@ const ZXID_AT: u64 = 12 + 8 + 4;
 /// Snapshots of up to this many bytes are read completely to check them. Of a larger one, only the end is checked.
 const MOST_READ: u64 = 1 << 18;
 
-/// A run knows the offset of every so many records, so that reading one need not pass all before it.
+/// A run knows the offset of every so many records, so that reading one need not pass all before
+/// it.
 const STRIDE: usize = 128;
 
 /// The indexes of all logs.

@@ -400,7 +400,8 @@ fn restores(
         .filter(|it| is_own(it.0));
     for (id, (zxid, request)) in BEFORE.into_iter().zip(own) {
         let label = text!(
-            "Restore {shown} to just before {it}", "用“{shown}”恢复到 {it} 之前"; shown, it = deletions::name(request)
+            "Restore {shown} to just before {it}",
+            "用“{shown}”恢复到 {it} 之前"; shown, it = deletions::name(request)
         );
         all.push(offer(id, label, Some(Zxid(zxid.0 - 1))));
     }

@@ -155,8 +155,13 @@ pub fn definitions() -> String {
             r#"<pattern id="stage-{name}" width="{step}" height="{step}" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="{step}" height="{step}" class="pattern-{name}"/><path d="M1 0V{step}" class="thread thread-{name}"/></pattern>"#
         )
     };
+    let dots = concat!(
+        r#"<pattern id="stage-fuzzy" width="5" height="5" patternUnits="userSpaceOnUse" "#,
+        r#"patternTransform="rotate(45)"><rect width="5" height="5" class="pattern-fuzzy"/>"#,
+        r#"<circle cx="2" cy="2" r=".9" class="dot-fuzzy"/></pattern>"#,
+    );
     format!(
-        r#"<defs>{}{}<pattern id="stage-fuzzy" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="5" height="5" class="pattern-fuzzy"/><circle cx="2" cy="2" r=".9" class="dot-fuzzy"/></pattern></defs>"#,
+        "<defs>{}{}{dots}</defs>",
         pattern("durable", 5),
         pattern("off", 7)
     )

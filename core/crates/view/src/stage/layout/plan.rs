@@ -130,8 +130,8 @@ pub(crate) struct StagePlan {
     /// The margins left and right of the servers.
     pub(crate) left: f32,
     pub(crate) right: f32,
-    /// The width of the panel at the right edge that shows the backup vault or the external store. It
-    /// is zero if there is no such panel.
+    /// The width of the panel at the right edge that shows the backup vault or the external store.
+    /// It is zero if there is no such panel.
     pub(crate) side: f32,
     /// The height above the servers that the [tracks](super::routes) of all wires share. Without
     /// it, no links or messages are drawn.

@@ -95,7 +95,12 @@ pub(crate) fn trial_words(trial: &Rebuild, outline: &Outline, lang: Lang) -> [St
     );
     match trial.failure {
         _ if trial.part.is_some() => [
-            say!(lang, "Trial restore of ‘{name}’, at {it}", "正在试恢复“{name}”，已到 {it}"; name, it = outline.zxids().of(trial.reached)),
+            say!(
+                lang,
+                "Trial restore of ‘{name}’, at {it}",
+                "正在试恢复“{name}”，已到 {it}";
+                name, it = outline.zxids().of(trial.reached)
+            ),
             lang.pick("Trial restore", "正在试恢复").to_owned(),
         ],
         Some(_) => [

@@ -363,7 +363,12 @@ impl Sheet<'_> {
                     server: subject.server.id,
                     fault,
                 });
-                let name = say!(lang, "Flip bit {bit} of byte {offset}, now {value}", "翻转第 {offset} 字节的第 {bit} 位，现为 {value}"; bit, offset, value);
+                let name = say!(
+                    lang,
+                    "Flip bit {bit} of byte {offset}, now {value}",
+                    "翻转第 {offset} 字节的第 {bit} 位，现为 {value}";
+                    bit, offset, value
+                );
                 self.button(
                     ("storage-bit", bit.to_string()),
                     name,

@@ -27,7 +27,12 @@ impl Subject<'_> {
         };
         let loss = match cost.rpo().map(time) {
             Some(time) => vec![
-                say!(lang, "Data loss (RPO): {writes} in {time}", "数据丢失（RPO）：{time}内的 {writes}"; writes, time),
+                say!(
+                    lang,
+                    "Data loss (RPO): {writes} in {time}",
+                    "数据丢失（RPO）：{time}内的 {writes}";
+                    writes, time
+                ),
                 format!("RPO {time}"),
                 "RPO".to_owned(),
             ],

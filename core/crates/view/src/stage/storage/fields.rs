@@ -82,12 +82,25 @@ impl Subject<'_> {
             meaning::verdict(&status),
         );
         let mut titles = vec![
-            say!(lang, "{name}: {len} bytes at offset {offset} of {file}", "{name}：共 {len} 字节，位于 {file} 的偏移量 {offset} 处"; name, len, offset, file),
+            say!(
+                lang,
+                "{name}: {len} bytes at offset {offset} of {file}",
+                "{name}：共 {len} 字节，位于 {file} 的偏移量 {offset} 处";
+                name, len, offset, file
+            ),
             say!(lang, "{name}: {len} bytes", "{name}：{len} 字节"; name, len),
             name,
         ];
         if matches!(status, PartStatus::Torn(_) | PartStatus::Short) {
-            titles.insert(0, say!(lang, "{it}, {verdict}", "{it}，{verdict}"; it = titles[1], verdict = verdict.get(lang)));
+            titles.insert(
+                0,
+                say!(
+                    lang,
+                    "{it}, {verdict}",
+                    "{it}，{verdict}";
+                    it = titles[1], verdict = verdict.get(lang)
+                ),
+            );
         }
         Some(OpenedPart {
             file,

@@ -1,17 +1,45 @@
 //! Draws the head, which joins the tree to the tape, and the line that a replay takes.
 
 use super::axis::SegmentKind;
-use super::focus::{ReplayHead, ReplaySource};
+use super::focus::{ReplayHead, ReplaySource, StoragePress};
 use super::sheet::{Ink, Sheet};
 use super::subject::Subject;
+use super::znodes::Write;
 use crate::Lang;
 use crate::facts::servers::ranges::ZxidRanges;
 use crate::stage::draw::{Shape, TileTrim};
 use crate::stage::layout::geometry::{Area, area, point, within};
 use crate::stage::marks::Layer;
-use zablab_store::model::Zxid;
+use zablab_store::model::{TxnBody, Zxid};
+
+/// How far back from the tree's last record a delete is still offered to be undone.
+const UNDO_WITHIN: usize = 8;
 
 impl Subject<'_> {
+    /// The last place before a record at which the head can stop.
+    pub(super) fn stop_before(&self, zxid: Zxid) -> Zxid {
+        let stops = self.stops();
+        let earlier = stops.all().iter().rfind(|it| it.0 < zxid);
+        earlier.map_or(zxid, |it| it.1.min(Zxid(zxid.0 - 1)))
+    }
+
+    /// Puts the head before a recent delete of `path`, or of any znode that is still gone. Returns
+    /// `None` unless the reader could restore the present ensemble to there.
+    pub(super) fn before_delete(&self, path: Option<&str>) -> Option<StoragePress> {
+        let is_idle = self.trial.is_none() && self.replay().is_none();
+        let may_act = is_idle && self.shot.can_act && self.explains() && self.shows_data();
+        let (head, tree) = self.head().zip(self.tree()).filter(|_| may_act)?;
+        let records = self.records_after(Zxid(head.0 - UNDO_WITHIN as i64), UNDO_WITHIN);
+        let delete = Write::all(&records).rfind(|it| {
+            matches!(it.body, TxnBody::Delete { .. })
+                && it.zxid <= head
+                && path.is_none_or(|path| path == it.path)
+                && tree.node(it.path).is_none()
+        })?;
+        let before = self.stop_before(delete.zxid);
+        Some(StoragePress::Focus(self.focus.with_head(before)))
+    }
+
     /// The label of the head during a replay.
     pub(super) fn head_label(&self, lang: Lang) -> Option<String> {
         let at = self.shot.outline.zxids().of(self.head()?);
@@ -64,7 +92,12 @@ impl Sheet<'_> {
         );
         let (width, y, class, arrow) = match &*words.text {
             "" if !can_move => return,
-            "" => (40.0, gap.y, "storage-handle", "pen hue-slate"),
+            "" => (
+                40.0,
+                gap.y + (gap.height / 8.0).min(5.0),
+                "storage-handle",
+                "pen hue-slate",
+            ),
             text => (
                 words.font.width(text) + 20.0 + arrows,
                 gap.y + gap.height.max(26.0) / 2.0,

@@ -328,16 +328,10 @@ impl Shot {
         let earlier = found.iter().rfind(|it| Some(it.0) <= head);
         let first = found.iter().rfind(|it| it.1).filter(|_| head.is_none());
         let (zxid, _) = earlier.or(first).or(found.last())?;
-        let stops = subject.stops();
-        let before = stops
-            .all()
-            .iter()
-            .rfind(|it| it.0 < *zxid)
-            .map_or(*zxid, |it| it.1.min(Zxid(zxid.0 - 1)));
         Some(StorageFocus {
             path,
             source: None,
-            ..self.focus.with_head(before)
+            ..self.focus.with_head(subject.stop_before(*zxid))
         })
     }
 

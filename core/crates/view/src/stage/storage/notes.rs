@@ -38,7 +38,12 @@ impl Sheet<'_> {
                 } else {
                     accepted
                 };
-                let text = say!(self.lang, "{name} {epoch}, name not on disk", "{name} {epoch}，文件名未落盘"; name, epoch);
+                let text = say!(
+                    self.lang,
+                    "{name} {epoch}, name not on disk",
+                    "{name} {epoch}，文件名未落盘";
+                    name, epoch
+                );
                 (vec![text], Ink::WARM)
             }
             (None, None) => {

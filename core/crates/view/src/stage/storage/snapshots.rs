@@ -362,7 +362,12 @@ impl Sheet<'_> {
             if zxid > file.zxid {
                 self.tie(&own, zxid, place, "storage-tie");
             }
-            let name = say!(lang, "Show the bytes of {path} in {file}", "查看 {file} 中 {path} 的字节"; path, file = file.name);
+            let name = say!(
+                lang,
+                "Show the bytes of {path} in {file}",
+                "查看 {file} 中 {path} 的字节";
+                path, file = file.name
+            );
             let upper = UpperBox::Bytes(file.name.clone(), PartOfFile::Znode(Arc::clone(path)));
             self.button(
                 ("storage-item", id),

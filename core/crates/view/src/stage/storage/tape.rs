@@ -296,7 +296,7 @@ impl Sheet<'_> {
             self.text(
                 "tape/empty",
                 (
-                    self.axis.left..tape.right(),
+                    self.axis.left + 12.0..tape.right(),
                     tape.center().y,
                     TextAnchor::Start,
                 ),
@@ -306,7 +306,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Draws the frame of the logs with these indices. The last one also has room for later records.
+    /// Draws the frame of the logs with these indices. The last one also has room for later
+    /// records.
     fn draw_file(&mut self, (first, last): (usize, usize), mut span: Range<f32>, is_last: bool) {
         let ((log, is_deleted), lang, tape) = (self.axis.logs[last], self.lang, self.heights.tape);
         let (id, filled) = (
@@ -428,7 +429,12 @@ impl Sheet<'_> {
             SegmentKind::Missing | SegmentKind::EmptyFile => {
                 let texts = match main.kind {
                     SegmentKind::Missing => vec![
-                        say!(lang, "no log for {it}", "没有 {it} 的日志"; it = words::range((first, last)).english(subject.shot.outline.zxids())),
+                        say!(
+                            lang,
+                            "no log for {it}",
+                            "没有 {it} 的日志";
+                            it = words::range((first, last)).english(subject.shot.outline.zxids())
+                        ),
                         lang.pick("no log", "无日志").to_owned(),
                     ],
                     _ => vec![lang.pick("no records", "没有记录").to_owned()],

@@ -25,13 +25,14 @@ impl Sheet<'_> {
         let (subject, upper, lang, y) =
             (self.subject, self.heights.upper, self.lang, self.title_y());
         let is_own = subject.trial.is_none() && subject.scene.rebuild.is_none();
+        let is_off = is_own && subject.server.tree.is_none();
         let mut right = self.draw_tree_buttons();
         let ink = if is_own {
             Ink::STRONG
         } else {
             Ink::COPY.strong()
         };
-        let ink = if is_own && subject.tree().is_none() {
+        let ink = if is_off {
             Ink(true, "text-on-off")
         } else {
             ink
@@ -87,11 +88,7 @@ impl Sheet<'_> {
             );
         }
         if all.is_empty() {
-            let class = if is_own && subject.tree().is_none() {
-                "text-on-off"
-            } else {
-                "text-quiet"
-            };
+            let class = if is_off { "text-on-off" } else { "text-quiet" };
             let place = (
                 room.x..room.right(),
                 room.center().y - if has_own_line { 6.0 } else { 0.0 },
@@ -207,6 +204,12 @@ impl Sheet<'_> {
             let name = lang.pick("Show data loss and downtime", "查看数据丢失和停机时间");
             let press = StoragePress::Focus(subject.focus.showing(UpperBox::Clock));
             right = self.drawn_button("clock", (right, y), ("RPO · RTO", name), press);
+        }
+        if (self.is_wide || upper.height >= 68.0)
+            && let Some(press) = subject.before_delete(None)
+        {
+            let name = lang.pick("Undo the delete…", "撤销删除…");
+            right = self.drawn_button("undo-delete", (right, y), (name, name), press);
         }
         let width = if self.is_wide { 170.0 } else { 96.0 };
         let has_room = upper.height >= 68.0 && right - width > 96.0 || self.is_wide;
@@ -474,6 +477,8 @@ impl Sheet<'_> {
             let server = subject.server.id;
             let name = say!(self.lang, "{path} on {server}", "{server} 上的 {path}"; path, server);
             self.menu(Target::Znode(server, path.to_string()), (id, name), place);
+        } else if let Some(press) = subject.before_delete(Some(path)) {
+            self.button(("storage-deleted", id), String::new(), place, press);
         }
         note
     }

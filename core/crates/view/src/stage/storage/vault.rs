@@ -292,6 +292,8 @@ impl Sheet<'_> {
             .or_else(|| self.text(&status_key, inside(after), &sign, status_ink));
         }
         if backup.is_deleted() {
+            let word = [lang.pick("deleted", "已删除")];
+            self.text(&status_key, inside(after), &word, status_ink);
             return;
         }
         let (id, label) = (&backup.name, name.unwrap_or(bar));

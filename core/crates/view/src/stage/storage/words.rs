@@ -40,7 +40,12 @@ impl Subject<'_> {
             (None, None) => {
                 let role = role_words(&self.scene.state, self.server, lang)[0];
                 let why = self.server.refusal.iter().filter(|_| self.explains());
-                let why = why.flat_map(|it| words::refusal(it, lang).0);
+                let why = why.flat_map(|it| {
+                    let ([long, short], file) = words::refusal(it, lang);
+                    let named =
+                        file.map(|it| say!(lang, "{long} ({it})", "{long}（{it}）"; long, it));
+                    named.into_iter().chain([long, short].map(str::to_owned))
+                });
                 let both = why.map(|why| say!(lang, "{role}: {why}", "{role}：{why}"; role, why));
                 both.chain(one(role)).collect()
             }

@@ -122,7 +122,8 @@ pub(super) fn paths_below<'a>(
 }
 
 impl Subject<'_> {
-    /// The znodes of the upper box, most relevant first, without those that the reader has paged past.
+    /// The znodes of the upper box, most relevant first, without those that the reader has paged
+    /// past.
     pub(super) fn znodes(&self, most: usize) -> Vec<ShownZnode> {
         let (Some(tree), Some(head)) = (self.tree(), self.head()) else {
             return Vec::new();

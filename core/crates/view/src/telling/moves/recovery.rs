@@ -17,6 +17,7 @@ use crate::words::describe::findings;
 use zablab_sim::protocol::Config;
 use zablab_sim::world::Host;
 use zablab_store::base::ServerId;
+use zablab_store::model::TxnBody;
 use zablab_store::model::{Record, Zxid};
 use zablab_store::phrase::Phrase;
 use zablab_store::storage::{Finding, Found, ReadFiles, StopWhy, scan, snapshot};
@@ -81,6 +82,7 @@ pub(crate) fn parts(host: &Host, config: &Config, singly: usize) -> Vec<Recovery
         server: host.id,
         config,
         database: Database::new(),
+        loaded: Database::new().tree,
         parts: Vec::new(),
     };
     // Recovery may load a fuzzy snapshot and reject it afterwards, if the log lacks the records that would make it
@@ -124,6 +126,8 @@ struct RecoveryMoves<'a> {
     server: ServerId,
     config: &'a Config,
     database: Database,
+    /// The tree as the snapshot had it.
+    loaded: DataTree,
     parts: Vec<RecoveryMove>,
 }
 
@@ -155,6 +159,7 @@ impl RecoveryMoves<'_> {
                 s, which, file, zxid = z(zxid)
             ),
         };
+        self.loaded = database.tree.clone();
         self.database = database;
         self.add(RecoveryPart::LoadsSnapshot, line);
     }
@@ -167,11 +172,11 @@ impl RecoveryMoves<'_> {
         let (s, body) = (self.server, &last.record.txn.body);
         let (from, to) = (first.record.zxid(), last.record.zxid());
         let what = caption::subject(body.word(), body.path());
-        let is_in_snapshot = |found: &Found| {
-            let path = found.record.txn.body.path();
-            let node = path.and_then(|it| self.database.tree.node(it));
-            node.is_some_and(|it| it.stat.mzxid == found.record.zxid())
+        let saved = |found: &Found| {
+            let node = self.loaded.node(found.record.txn.body.path()?)?;
+            Some(node.stat.mzxid)
         };
+        let is_in_snapshot = |found: &Found| saved(found) == Some(found.record.zxid());
         let line = match is_in_snapshot(last) {
             _ if is_all && records.len() > 1 && records.iter().any(is_in_snapshot) => phrase!(
                 "{s} replays {from} to {to}, in order. The snapshot had some of them already, and \
@@ -187,6 +192,12 @@ impl RecoveryMoves<'_> {
             true => phrase!(
                 "{s} replays {to} ({what}). The snapshot had it already, and to apply it twice does no harm.",
                 "{s} 重放 {to}（{what}）。快照里已经有它，再应用一次也没有影响。";
+                s, to = z(to), what
+            ),
+            false if matches!(body, TxnBody::SetData { .. }) && saved(last) > Some(to) => phrase!(
+                "{s} replays {to} ({what}). The snapshot had a later value, so the znode goes back \
+                 until that write is replayed too.",
+                "{s} 重放 {to}（{what}）。快照里的值更新，所以 znode 先退回旧值，等重放到那次写入再恢复。";
                 s, to = z(to), what
             ),
             false => phrase!(

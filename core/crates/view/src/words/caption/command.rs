@@ -168,7 +168,8 @@ pub(super) fn sentence(command: &Command) -> Phrase {
             BackupKind::Cold => vault::beginning_with(
                 *snapshot,
                 phrase!(
-                    "An operator copies the files of {from} as {name}.", "运维人员复制 {from} 的文件，存为{name}。";
+                    "An operator copies the files of {from} as {name}.",
+                    "运维人员复制 {from} 的文件，存为{name}。";
                     from, name = Phrase::backup(name)
                 ),
             ),
