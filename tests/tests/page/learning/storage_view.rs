@@ -59,6 +59,12 @@ async fn wait_for_any(page: &Page, css: &str, is_there: bool) {
     page.wait_until(&format!("{found} === {is_there}")).await;
 }
 
+/// The text that a screen reader gets for the picture inside an element.
+async fn table_in(page: &Page, css: &str) -> String {
+    let table = format!("document.querySelector('{css} [data-kind=stage-table]').textContent");
+    serde_json::from_value(page.value(&table).await).expect("a text")
+}
+
 /// JavaScript for a match that is counted from the last one, which is 1.
 fn from_last(css: &str, number: usize) -> String {
     format!(
@@ -187,6 +193,7 @@ fn a_deleteall_is_undone_in_at_most_five_presses() {
         let page = open_sandbox(&browser, &site).await;
         let child = "[data-kind=znode][data-id='S1/app/db'][data-state=present]";
         page.press("story", "consoles").await;
+        switch_to(&page, "servers").await;
         enter(&page, "a", "create /app").await;
         enter(&page, "a", "create /app/db x").await;
         wait_for_any(&page, child, true).await;
@@ -212,6 +219,34 @@ fn a_deleteall_is_undone_in_at_most_five_presses() {
 }
 
 #[test]
+fn a_delete_leads_to_the_head_and_a_pressed_head_takes_the_keys() {
+    in_browser(async |site, browser| {
+        let page = open_sandbox(&browser, &site).await;
+        page.press("story", "consoles").await;
+        enter(&page, "a", "create /app").await;
+        enter(&page, "a", "delete /app").await;
+        switch_to(&page, "storage").await;
+        for (kind, id) in [("storage", "undo-delete"), ("storage-deleted", "S1/app")] {
+            wait_for(&page, kind, id).await;
+            Pointer::Mouse
+                .press(
+                    &page,
+                    &from_last(&format!("[data-kind={kind}][data-id='{id}']"), 1),
+                    0.5,
+                )
+                .await;
+            wait_for_head(&page, 1).await;
+            wait_for(&page, "storage", "restore").await;
+            page.press("storage", "close").await;
+        }
+        Pointer::Mouse.press(&page, HEAD, 0.2).await;
+        page.keys(LEFT).await;
+        wait_for_head(&page, 2).await;
+        page.assert_console_clean().await;
+    });
+}
+
+#[test]
 fn a_record_opens_to_its_bytes_and_a_flipped_bit_is_undone() {
     in_browser(async |site, browser| {
         let page = open_sandbox(&browser, &site).await;
@@ -225,13 +260,13 @@ fn a_record_opens_to_its_bytes_and_a_flipped_bit_is_undone() {
             Pointer::Mouse.press(&page, &element, 0.5).await;
         }
         wait_for(&page, "storage-bit", "0").await;
-        let table = page.text("[data-kind=stage-table]").await;
+        let table = table_in(&page, "body").await;
         assert!(table.contains("adler32 8 B matches"), "{table}");
         assert_sound(&page, &site).await;
 
         page.press("storage-bit", "0").await;
         wait_for_any(&page, corrupt, true).await;
-        let table = page.text("[data-kind=stage-table]").await;
+        let table = table_in(&page, "body").await;
         assert!(table.contains("adler32 8 B differs"), "{table}");
         page.press("story", "undo").await;
         wait_for_any(&page, corrupt, false).await;
@@ -307,7 +342,7 @@ fn a_delete_is_found_by_its_path_in_a_dropped_log(extent: Extent) {
                 .await;
             page.keys(&format!("{}{ENTER}", long_log::DELETED)).await;
             wait_for_head(&page, records / 2 + 1).await;
-            let table = page.text("dialog[open] [data-kind=stage-table]").await;
+            let table = table_in(&page, "dialog[open]").await;
             let znode = format!("{} {}", long_log::DELETED, long_log::VALUE);
             assert!(table.contains(&znode), "{table}");
             // No server runs on these files, so there is nothing to restore.
