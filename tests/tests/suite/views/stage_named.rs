@@ -231,7 +231,7 @@ impl Drawn {
             if records.any(|it| it.zxid.on_page().to_string() == *word) {
                 let is_shown = match shot.layout() {
                     StageLayout::Messages => self.has_word(word),
-                    _ => self.has_record(word),
+                    _ => self.has_record(word) || self.has_snapshot_up_to(word),
                 };
                 require(is_shown, format!("no record is labelled {word}"));
             }
@@ -312,6 +312,15 @@ impl Drawn {
         in_box || self.close_ups("log", "S").any(|(id, _)| id[1..] == *zxid)
     }
 
+    /// After a restore the log is gone, and the storage view names the record on its snapshot.
+    fn has_snapshot_up_to(&self, zxid: &str) -> bool {
+        let labels = self
+            .groups
+            .iter()
+            .filter(|it| it.key.starts_with("snapshot/"));
+        labels.flat_map(texts).any(|it| it == zxid)
+    }
+
     /// The drawn znodes, their ancestors and the number beside them must add up to the tree.
     fn unmarked_omission(&self, server: &Server) -> Option<String> {
         let (id, tree) = (server.id, server.tree.as_ref()?);
@@ -321,7 +330,9 @@ impl Drawn {
                 .iter()
                 .filter_map(|it| it.key.strip_prefix(&prefix)),
         );
-        let is_drawn = |path: &&str| drawn.iter().any(|it| is_within(it, path));
+        // A znode that is drawn as deleted does not stand for its parent.
+        let present = Vec::from_iter(drawn.iter().filter(|it| tree.node(it).is_some()));
+        let is_drawn = |path: &&str| present.iter().any(|it| is_within(it, path));
         let omitted = own_paths(tree).filter(|it| !is_drawn(it)).count();
         let mark = self
             .groups

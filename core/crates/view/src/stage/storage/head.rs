@@ -85,6 +85,8 @@ impl Sheet<'_> {
             return;
         };
         let (x, arrows) = (self.axis.x_after(head), if can_move { 28.0 } else { 0.0 });
+        // The head's line is drawn later, but a note in the gap must not cross it.
+        self.solids.push(area(x - 2.0, gap.y, 4.0, gap.height));
         let words = self.words(
             &Vec::from_iter(subject.head_label(self.lang)),
             Ink::REVERSE,

@@ -83,15 +83,19 @@ impl Sheet<'_> {
         let (x, top) = (self.axis.x_after(restore.point), self.heights.tape.y);
         let bar = self.area_of(&format!("backup/{}", restore.backup));
         let bottom = bar.unwrap_or(self.heights.disk).bottom();
+        // On a phone, the line would cross the backup's name.
+        let end = bar.filter(|_| !self.is_wide).map_or(bottom, |it| it.y);
         let mark = self.add(
             "restore-point",
-            (Layer::Words, area(x, top, 0.0, bottom - top)),
+            (Layer::Words, area(x, top, 0.0, end - top)),
             Shape::Line("restore-point"),
         );
         mark.data = Some(("restore-point", restore.point.on_page().to_string(), ""));
         let texts = [lang.pick("restored to here", "恢复到了这里")];
         let place = |y: f32| (x + 8.0..f32::MAX, y, TextAnchor::Start);
-        for y in [bottom - 12.0, self.heights.snapshots_top() + 11.0] {
+        let beside_snapshot = self.heights.snapshots_top() + 11.0;
+        let rows = [bottom - 12.0, beside_snapshot];
+        for y in rows.into_iter().filter(|y| *y < bottom - 8.0) {
             if self
                 .note("restore-point/name", place(y), &texts, Ink::COPY.strong())
                 .is_some()

@@ -304,7 +304,7 @@ impl Sheet<'_> {
             Vec::<Arc<str>>::new(),
             area(bar.x + 4.0, bar.y + 5.0, bar.width - 8.0, 22.0),
         );
-        let mut holes = Some(&missed).filter(|_| subject.explains());
+        let mut holes = subject.explains().then_some(&missed);
         for (nth, path) in paths.iter().enumerate() {
             // The holes matter more than the znodes that no write of the fuzzy range concerns.
             if nth >= fuzzy.len().min(ZNODES_MAX) {

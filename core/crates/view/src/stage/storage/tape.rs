@@ -47,6 +47,9 @@ pub(super) const fn record_style(
     }
 }
 
+/// Neighbouring cells, and the indices of the first and the last log in which they lie.
+type Frame<'a> = (Option<(usize, usize)>, Vec<&'a Cell>);
+
 impl Subject<'_> {
     /// The record at a rank, if it can be read, with its offset if it is in a file.
     pub(super) fn record_at(
@@ -250,7 +253,7 @@ impl Sheet<'_> {
                 .map(|first| (first, all.next_back().unwrap_or(first)))
         };
         // Cells that share a file share a frame.
-        let mut frames: Vec<(Option<(usize, usize)>, Vec<&Cell>)> = Vec::new();
+        let mut frames: Vec<Frame<'_>> = Vec::new();
         for cell in &cells {
             match (frames.last_mut(), logs(cell)) {
                 (Some((Some(open), members)), Some(own)) if open.1 == own.0 => {

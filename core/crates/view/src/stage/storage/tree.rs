@@ -37,15 +37,29 @@ impl Sheet<'_> {
         } else {
             ink
         };
-        let title = self.text(
-            "upper/title",
-            (upper.x + 12.0..right, y, TextAnchor::Start),
-            &[subject.tree_title(lang)],
-            ink,
-        );
-        let left = title.map_or(upper.x, |it| it.right()) + 14.0;
-        // In a low box, the znodes share the line of the title.
+        let shows_znodes =
+            subject.shows_data() && !(subject.trial.is_some() && subject.is_replay_postponed());
+        let all = if shows_znodes {
+            subject.znodes(ZNODES_MAX)
+        } else {
+            Vec::new()
+        };
+        // In a low box, the znodes share the line of the title. That it is the memory goes without
+        // saying, so the title gives way to them.
         let has_own_line = upper.height >= 68.0;
+        let title = subject.tree_title(lang);
+        let start = upper.x + 26.0 + self.font(ink).width(title);
+        let beside = self.rows_of(&all, area(start, 0.0, right - start, upper.height - 5.0));
+        let is_crowded = !has_own_line && is_own && beside.concat().len() < all.len();
+        let left = match is_crowded {
+            true => upper.x + 4.0,
+            false => {
+                let place = (upper.x + 12.0..right, y, TextAnchor::Start);
+                self.text("upper/title", place, &[title], ink)
+                    .map_or(upper.x, Area::right)
+                    + 14.0
+            }
+        };
         let mut room = match has_own_line {
             true => area(
                 upper.x + 8.0,
@@ -54,13 +68,6 @@ impl Sheet<'_> {
                 upper.bottom() - y - 17.0,
             ),
             false => area(left, upper.y + 2.0, right - left, upper.height - 5.0),
-        };
-        let shows_znodes =
-            subject.shows_data() && !(subject.trial.is_some() && subject.is_replay_postponed());
-        let all = if shows_znodes {
-            subject.znodes(ZNODES_MAX)
-        } else {
-            Vec::new()
         };
         let count = subject
             .tree()
@@ -381,7 +388,7 @@ impl Sheet<'_> {
             0.0
         };
         let top = room.center().y - (self.pill_height() + note - twig) / 2.0;
-        let root = Some(point(room.center().x, top - twig + 4.0)).filter(|_| twig >= 18.0);
+        let root = (twig >= 18.0).then(|| point(room.center().x, top - twig + 4.0));
         let mut x = room.center().x - (needed + spare * row.len() as f32) / 2.0;
         let mut placed: Vec<(&str, Area)> = Vec::new();
         for (znode, width) in row {
