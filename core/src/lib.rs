@@ -61,8 +61,8 @@
 //! let _ = (Lab::shot, Lab::motion_ms);
 //! // The state, history and menu of a server or a message, and the data of two panels.
 //! let _ = (Lab::explain, Lab::menu_page, Lab::tree, Lab::ledger);
-//! // A server's files field by field, and what it would recover from them.
-//! let _ = (Lab::disk, Lab::file, Lab::outlook);
+//! // What a server would recover from its files. The storage view of `shot` draws them.
+//! let _ = Lab::outlook;
 //! // The risks of a restore, and a trial of it on copies of the run.
 //! let _ = (Lab::risks, Lab::drill);
 //! // A client's prompt.

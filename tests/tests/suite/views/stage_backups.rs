@@ -261,7 +261,7 @@ fn every_restore_of_the_course_shows_its_point_and_names_what_it_gives_up() {
         ),
     ] {
         for size in [LAPTOP, (374, 400)] {
-            let mut seen = chapters(Lab::open_story(Some(id)), size);
+            let mut seen = chapters(unfolded(id), size);
             let end = seen.last().expect("it has chapters").states("cause");
             assert!(!end.contains(&"cause broken".to_owned()), "{id}");
             seen.retain(|it| !it.states("restore").is_empty() && !it.is_asking);

@@ -3,9 +3,9 @@
 use super::stage::{BOXES, can_be_read, check_layout, forward};
 use super::stage_pictures::attribute;
 use super::stage_vault::{played, texts};
-use zablab_core::base::{Lang, ServerId};
-use zablab_core::history::Timeline;
-use zablab_core::lab::{Action, Lab};
+use zablab_core::base::{Duration, Lang, ServerId};
+use zablab_core::history::{Keep, Timeline};
+use zablab_core::lab::{Action, Command, Lab};
 use zablab_core::storage::ReadFiles;
 use zablab_core::view::inspect::Operation;
 use zablab_core::view::stage::{
@@ -129,6 +129,31 @@ pub(super) fn shot_of(stage: &Stage, moves: usize, server: ServerId) -> Shot {
 
 fn run(script: &str) -> Timeline {
     played(script).expect("it runs").timeline().clone()
+}
+
+/// Runs the same commands again, with each request many times. A script has too few commands
+/// for that.
+fn with_requests_repeated(short: &Timeline, times: u64) -> Timeline {
+    let recording = short.recording();
+    let mut long = Timeline::new(recording.config.clone(), Keep::Everything);
+    let wait = |long: &mut Timeline| {
+        let end = long.world().now() + Duration::from_s(3);
+        while long.step_until(end).is_some() {}
+    };
+    let (mut next_step, mut has_created) = (0, false);
+    for it in &recording.commands[..] {
+        if it.at_step > next_step {
+            wait(&mut long);
+        }
+        let is_request = matches!(*it.command, Command::Invoke { .. });
+        for _ in 0..if is_request && has_created { times } else { 1 } {
+            let command = Command::clone(&it.command);
+            long.perform(command).expect("it was accepted before");
+        }
+        (next_step, has_created) = (it.at_step + 1, has_created || is_request);
+    }
+    wait(&mut long);
+    long
 }
 
 fn all_moves(timeline: &Timeline) -> Vec<Drawn> {
@@ -458,16 +483,18 @@ fn assert_readable(shot: &Shot) {
 #[ignore = "slow"]
 fn short_and_long_logs_of_three_epochs_can_be_read_with_any_number_of_servers() {
     for (servers, writes) in (1..=7).flat_map(|it| [(it, 1), (it, 1_000)]) {
-        let epoch = format!("repeat {writes} a set /x \"v$i\"\nuntil quiet within=60s\n");
+        let epoch = "a set /x \"v\"\nuntil quiet\n";
         let restart = format!(
             "snapshot 1\nrun 1s\nrepeat {servers} crash $i process\nrepeat {servers} restart $i\n\
              until leader\nuntil session a connected\n"
         );
-        let timeline = run(&format!(
+        let short = run(&format!(
             "zablab 1\nensemble servers={servers}\nuntil leader\nclient a\na create /x\n{epoch}\
              backup cold from=1 as=b\n{restart}{epoch}{restart}{epoch}"
         ));
+        let timeline = with_requests_repeated(&short, writes);
         let end = end_of(&timeline, S1);
+        assert!(end.head().expect("it moves").position.1 >= 3 * writes);
         assert!(end.head_at().starts_with("e3·"), "{}", end.head_at());
         let bytes = end.press("storage-record", "");
         let middle = end.head().expect("it moves").dragged_to(400.0);

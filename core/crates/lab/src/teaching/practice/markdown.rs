@@ -1,7 +1,6 @@
 //! Writes a generated practice question as a Markdown lesson and its translation.
 
 use super::{CaseQuestion, PracticeAnswer, PracticeKind};
-use crate::content::gallery::Group;
 use crate::content::lesson::{LessonFiles, escaped};
 use zablab_store::base::Lang;
 
@@ -39,14 +38,9 @@ fn block(tag: &str, lines: &str) -> String {
 
 fn top_settings(question: &CaseQuestion) -> String {
     let bare = if question.hides_counts { "yes" } else { "no" };
-    // Only the storage view draws which records each backup holds.
-    let layout = match question.group {
-        Group::Backup => "layout: storage",
-        _ => "",
-    };
     block(
         "lesson",
-        &format!("group: {}\nbare: {bare}\n{layout}", question.group.id()),
+        &format!("group: {}\nbare: {bare}", question.group.id()),
     )
 }
 
