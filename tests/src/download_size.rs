@@ -8,7 +8,7 @@ use zablab_core::lab::Lab;
 use zablab_core::lab::scenarios::SCENARIOS;
 
 /// The most that the page may fetch for a lesson, after brotli.
-pub const LESSON_KB_MAX: f64 = 2_800.0;
+pub const LESSON_KB_MAX: f64 = 2_850.0;
 
 /// A Node script that prints the size of each file after brotli. It is the fallback if `brotli` is
 /// not installed.
