@@ -10,7 +10,7 @@ use super::layouts::switch_to;
 use super::story::without_motion;
 use crate::full_view::disks::drop_on;
 use crate::layout::fit::OVERPRINTED;
-use crate::{assert_sound, digest, of, step};
+use crate::{assert_sound, digest, step};
 
 const ENTER: &str = "\u{e007}";
 const ESCAPE: &str = "\u{e00c}";
@@ -141,7 +141,7 @@ fn a_mouse_and_a_finger_step_and_drag_the_head_and_the_run_stays() {
                 page.wait_until(&format!("{HEAD}.ariaValueNow == {reached}"))
                     .await;
             }
-            pointer.press(&page, &of("storage", "close"), 0.5).await;
+            page.press("storage", "close").await;
             wait_for_any(&page, "[data-kind=storage][data-id=close]", false).await;
             assert_eq!((step(&page).await, digest(&page).await), before);
             page.devtools(emulation, &touch(false)).await;
@@ -261,13 +261,13 @@ fn a_record_opens_to_its_bytes_and_a_flipped_bit_is_undone() {
         }
         wait_for(&page, "storage-bit", "0").await;
         let table = table_in(&page, "body").await;
-        assert!(table.contains("adler32 8 B matches"), "{table}");
+        assert!(table.contains("checksum 8 B matches"), "{table}");
         assert_sound(&page, &site).await;
 
         page.press("storage-bit", "0").await;
         wait_for_any(&page, corrupt, true).await;
         let table = table_in(&page, "body").await;
-        assert!(table.contains("adler32 8 B differs"), "{table}");
+        assert!(table.contains("checksum 8 B differs"), "{table}");
         page.press("story", "undo").await;
         wait_for_any(&page, corrupt, false).await;
         page.assert_console_clean().await;
