@@ -94,12 +94,7 @@ impl Sheet<'_> {
         );
         let (width, y, class, arrow) = match &*words.text {
             "" if !can_move => return,
-            "" => (
-                40.0,
-                gap.y + (gap.height / 8.0).min(5.0),
-                "storage-handle",
-                "pen hue-slate",
-            ),
+            "" => (40.0, gap.y, "storage-handle", "pen hue-slate"),
             text => (
                 words.font.width(text) + 20.0 + arrows,
                 gap.y + gap.height.max(26.0) / 2.0,

@@ -550,14 +550,14 @@ impl Sheet<'_> {
     fn float(&mut self, key: &str, slot: Area, is_last: bool) -> Area {
         let (gap, lang) = (self.heights.gap(), self.lang);
         // The head's handle reaches into the gap.
-        let height = slot.height.min(gap.height - 13.0);
+        let height = slot.height.min(gap.height - 12.0);
         let place = area(
             slot.x,
             gap.center().y + 3.5 - height / 2.0,
             slot.width,
             height,
         );
-        if height < 31.0 || self.taken.iter().any(|it| it.overlaps(place)) {
+        if height < 31.5 || self.taken.iter().any(|it| it.overlaps(place)) {
             return slot;
         }
         self.plain(&format!("{key}/slot"), (Layer::Card, slot), "vacancy");
