@@ -216,7 +216,10 @@ impl Logs {
                     None => (logs.damaged, is_reachable) = (logs.damaged + 1, false),
                 }
                 let length = rest.get(8..12).map_or(0, number) as usize;
-                rest = rest.get(length + 13..).unwrap_or_default();
+                // A flipped length leads astray, so look for an earlier start of a sound record.
+                let mut earlier = 1..rest.len().min(length + 13) * usize::from(!is_reachable);
+                let next = earlier.find(|at| Self::record(&rest[*at..]).is_some());
+                rest = rest.get(next.unwrap_or(length + 13)..).unwrap_or_default();
             }
         }
         logs
@@ -258,6 +261,12 @@ fn records_are_true(drawn: &Drawn, host: &Host, counts: &mut Counts) -> Result<(
             // A running server may not have written its newest record yet.
             ("volatile", [.., last]) => {
                 !durable.has(*last) && (logs.has(*last) || host.process.is_some())
+            }
+            // Behind damage, the view cannot tell whether a record that was there is still sound.
+            ("unreachable", [.., last]) if !logs.has(*last) => {
+                require!(logs.damaged > 0, "{all:x?} is behind no damage");
+                on_tape.extend(all);
+                continue;
             }
             ("durable" | "unreachable", [.., last]) => logs.has(*last) && durable.has(*last),
             _ => false,
