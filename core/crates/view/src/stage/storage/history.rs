@@ -158,6 +158,15 @@ impl DiskPast {
                 self.deleted_records
                     .extend(records.take(LOST_MAX).map(|(_, it)| it));
                 self.deleted_logs.push(log.clone());
+                // What damage had hidden in this file is gone with it.
+                for lost in &mut self.lost {
+                    let file = old.logs.iter().rfind(|it| it.zxid <= lost.zxids.0);
+                    if lost.look == RecordLook::Unreachable
+                        && file.is_some_and(|it| it.name == log.name)
+                    {
+                        lost.look = RecordLook::Lost;
+                    }
+                }
                 continue;
             };
             let look = match () {

@@ -11,7 +11,7 @@ use crate::stage::facts::vault::{BackupFacts, VaultFacts};
 use zablab_sim::protocol::Config;
 use zablab_store::base::{Gather, ServerId};
 use zablab_store::model::Zxid;
-use zablab_store::storage::backup::{trial_options, trial_outcome};
+use zablab_store::storage::backup::{Excerpt, FirstSnapshot, trial_options, trial_outcome};
 use zablab_store::storage::{
     Content, FileName, Finding, ReadFiles, RecoverOptions, StartRefusal, recover, scan, snapshot,
 };
@@ -119,6 +119,13 @@ impl<'a> TrialInput<'a> {
         )
     }
 
+    /// Whether a cold backup that begins with this snapshot would hold the record.
+    fn backup_reaches(self, snapshot: Zxid, record: Zxid) -> bool {
+        let disk = &self.disk.files;
+        Excerpt::of(disk, FirstSnapshot::At(snapshot))
+            .is_some_and(|it| scan::last_zxid(&it.files(disk)).is_ok_and(|last| last >= record))
+    }
+
     fn replay_from(self, stop: Zxid, source: Option<&ReplaySource>) -> Trial {
         let failed = |why| Trial {
             asked: (stop, source.cloned()),
@@ -205,6 +212,12 @@ impl<'a> TrialInput<'a> {
                 RestoreSource::Disk(self.server, base),
             ),
         };
+        // Between two epochs, zxids do not show a gap. A backup ends at one that it suspects.
+        let is_cut_short = self.may_restore
+            && matches!(restored, RestoreSource::Disk(..))
+            && reached.epoch() > base.epoch()
+            && !self.backup_reaches(base, reached);
+        let flaw = flaw.or(is_cut_short.then_some(Obstacle::Gap));
         Trial {
             asked,
             reached,
