@@ -297,6 +297,69 @@ fn a_pressed_bit_is_flipped_on_that_disk_alone_and_spoils_the_checksum() {
 }
 
 #[test]
+fn the_records_behind_a_flipped_length_or_header_are_drawn_as_out_of_reach() {
+    let set_up = format!("{START}a create /x \"1\"\nuntil quiet\n");
+    // The first record begins after the header of 16 bytes, and its length after 8 more.
+    let lengths = (24..28).flat_map(|offset| (0..8).map(move |bit| (offset, bit)));
+    for (offset, bit) in lengths.chain([(0, 0)]) {
+        let flip = format!("disk 1 flip file=log.100000001 offset={offset} bit={bit}");
+        let script = format!("{set_up}{flip}\na set /x \"2\"\nuntil quiet\n");
+        let end = end_of(&run(&script), S1);
+        let states = Vec::from_iter(end.marks("entry").map(|it| attribute(it, "data-state")));
+        let first = if offset == 0 {
+            "unreachable"
+        } else {
+            "corrupt"
+        };
+        assert_eq!(states, [first, "unreachable", "unreachable"], "{flip}");
+    }
+}
+
+#[test]
+fn a_flip_among_the_zeros_makes_no_record_durable_before_its_fsync() {
+    let flip = "disk 1 flip file=log.100000001 offset=2000 bit=0";
+    let script = format!("{START}disk 1 lying\n{flip}\na create /x \"1\"\nuntil quiet\n");
+    let end = end_of(&run(&script), S1);
+    let states = Vec::from_iter(end.marks("entry").map(|it| attribute(it, "data-state")));
+    assert_eq!(states, ["durable", "volatile"]);
+}
+
+#[test]
+fn every_byte_of_a_disk_can_be_reached_part_by_part() {
+    let timeline = run(&format!("{START}a create /x \"1\"\nuntil quiet\n"));
+    let end = end_of(&timeline, S1);
+    let zeros = end.press("storage-bytes", "S1/log.100000001");
+    assert!(zeros.said("upper/title")[0].starts_with("zeros: "));
+    let first = (0..9).fold(zeros, |it, _| it.press("storage", "previous-part"));
+    assert!(first.said("upper/title")[0].starts_with("acceptedEpoch: "));
+    assert_eq!(first.said("byte/"), ["31"]);
+    let (mut drawn, mut parts) = (first, Vec::new());
+    loop {
+        let title = drawn.rows()[1].clone();
+        if parts.last() == Some(&title) {
+            break;
+        }
+        assert_readable(&drawn.shot);
+        parts.push(title);
+        drawn = drawn.press("storage", "next-part");
+    }
+    let disk = &timeline.world().host(S1).disk;
+    for name in disk.names() {
+        let mut reached = 0;
+        for title in &parts {
+            let place = format!(" bytes at offset {reached} of {name}:");
+            let len = title
+                .split_once(&place)
+                .and_then(|it| it.0.rsplit(' ').next());
+            reached += len.map_or(0, |it| it.parse::<u64>().expect("it is a number"));
+        }
+        let len = disk.content(&name).expect("it is there").len();
+        assert_eq!(reached, len, "{name}: {parts:#?}");
+    }
+    assert!(parts.iter().any(|it| it.starts_with("header: 16 bytes")));
+}
+
+#[test]
 fn a_fuzzy_snapshot_shows_what_it_has_missed_until_the_replay_repairs_it() {
     let moves = lesson("snapshot-photo");
     let written = chapter(&moves, "sold");

@@ -79,7 +79,7 @@ fn random_run(seed: u64) -> (String, Timeline) {
         let (file, any) = (dice.pick(&files).clone(), *dice.pick(&backups));
         let write = format!("a create {path} \"c{n}\"\na set {path} \"v{n}\"");
         let restart = format!("run 100ms\nrestart {server}\nrun 500ms");
-        let action = match dice.below(20) {
+        let action = match dice.below(20 + seed % 2 * 4) {
             0 | 1 => write,
             2 => format!("a delete {path}\n{write}"),
             3 => format!("{write}\nrun 50ms\nsnapshot {server}\n{write}"),
@@ -112,7 +112,21 @@ fn random_run(seed: u64) -> (String, Timeline) {
             ),
             17 => format!("{} b{any}", dice.pick(&["vault delete", "backup verify"])),
             18 => format!("backup stop b{any}\nrun 100ms\nbackup resume b{any}"),
-            _ => format!("restore b{any} to={to}\nrun 3s"),
+            19 => format!("restore b{any} to={to}\nrun 3s"),
+            20 => format!(
+                "disk {server} lying\n{write}\nrun 50ms\nbeat lies{n}\ncrash {server} power\n\
+                 disk {server} ok\n{restart}"
+            ),
+            21 => format!(
+                "disk {server} full\n{write}\nrun 50ms\nbeat full{n}\ndisk {server} ok\n{restart}"
+            ),
+            _ => {
+                let backup = runner.world().vault().get(&format!("b{any}"));
+                let names = backup.map_or_default(|it| it.files.names());
+                let file = names.get(n % names.len().max(1)).map_or("none", |it| it);
+                let (offset, bit) = (dice.below(200), dice.below(8));
+                format!("vault flip b{any} file={file} offset={offset} bit={bit}")
+            }
         };
         let pause = dice.pick(&[2, 60, 1_000]);
         let longer = format!("{script}{action}\nrun {pause}ms\nbeat n{n}\n");

@@ -175,6 +175,18 @@ pub(crate) fn operation(record: &Record, lang: Lang) -> Vec<String> {
             lang.pick("list", "列表").to_owned(),
         ];
     }
+    // This is how a `deleteall` arrives. Its last part deletes the root of the subtree.
+    if let TxnBody::Multi(parts) = body
+        && parts.iter().all(|it| matches!(it, TxnBody::Delete { .. }))
+        && let Some(path) = parts.last().and_then(TxnBody::path)
+    {
+        let word = lang.pick("delete", "删除");
+        let longest = match parts.len() - 1 {
+            0 => format!("{word} {path}"),
+            more => format!("{word} {path} +{more}"),
+        };
+        return vec![longest, word.to_owned()];
+    }
     let Some(path) = body.path() else {
         return match body {
             TxnBody::CreateSession { .. } => vec![

@@ -28,7 +28,9 @@ use zablab_store::model::Zxid;
 use zablab_store::storage::log_writer::{HEADER_LEN, RECORD_FRAME};
 use zablab_store::storage::scan::{log_files, zxid_in_name};
 use zablab_store::storage::snapshot::is_sound;
-use zablab_store::storage::{Content, Disk, FileName, LogFile, Packing, ReadFiles, StopWhy};
+use zablab_store::storage::{
+    Content, Disk, FileName, FileRef, LogFile, Packing, ReadFiles, StopWhy,
+};
 
 /// The offset of the zxid in a record, after checksum, length, session and cxid.
 const ZXID_AT: u64 = 12 + 8 + 4;
@@ -39,6 +41,9 @@ const MOST_READ: u64 = 1 << 18;
 /// A run knows the offset of every so many records, so that reading one need not pass all before
 /// it.
 const STRIDE: usize = 128;
+
+/// How far behind a damaged length the next record is looked for. It exceeds the largest request.
+const SEARCH_MAX: u64 = 1 << 21;
 
 /// The indexes of all logs.
 #[derive(Clone, Debug, Default)]
@@ -108,6 +113,8 @@ pub(crate) struct RecordRun {
     pub(crate) last: Zxid,
     pub(crate) damage: Option<RecordDamage>,
     pub(crate) is_durable: bool,
+    /// Whether a damaged header or length comes before it, so that no server can find it.
+    pub(crate) is_hidden: bool,
     /// The offsets of the first record and of every [`STRIDE`]th after it.
     offsets: Arc<[u64]>,
 }
@@ -135,6 +142,8 @@ pub enum RecordDamage {
 struct FileIndex {
     content: Content,
     entries: Arc<Vec<IndexedRecord>>,
+    /// If damage hides sound records, the offset of the first of them, and all entries of the file.
+    with_hidden: Option<(u64, Arc<Vec<IndexedRecord>>)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -228,6 +237,10 @@ impl WholeLog {
 }
 
 impl RecordRun {
+    pub(crate) const fn is_readable(&self) -> bool {
+        self.damage.is_none() && !self.is_hidden
+    }
+
     pub(crate) fn contains(&self, zxid: Zxid) -> bool {
         (self.first..=self.last).contains(&zxid)
     }
@@ -273,7 +286,7 @@ impl LogIndex {
         WholeLog { files, snapshots }
     }
 
-    /// All records of one log file, in the order of the file.
+    /// All records of one log file, also the hidden ones, in the order of the file.
     pub(crate) fn runs(
         &mut self,
         server: ServerId,
@@ -283,10 +296,11 @@ impl LogIndex {
         let Some(content) = disk.content(name) else {
             return Vec::new();
         };
-        let (durable, entries) = (
-            durable_end(disk, name),
-            &self.index(server, name, content).entries,
-        );
+        let (durable, index) = (durable_end(disk, name), self.index(server, name, content));
+        let (hidden_from, entries) = match &index.with_hidden {
+            Some((offset, entries)) => (*offset, entries),
+            None => (u64::MAX, &index.entries),
+        };
         let start = |at: usize| at.checked_sub(1).map_or(HEADER_LEN, |it| entries[it].end);
         let (mut runs, mut at) = (Vec::new(), 0);
         for run in entries.chunk_by(|one, next| {
@@ -299,6 +313,7 @@ impl LogIndex {
                 last: run[run.len() - 1].zxid,
                 damage: run[0].damage,
                 is_durable: run[0].end <= durable,
+                is_hidden: run[0].end > hidden_from,
                 offsets: (at..at + run.len()).step_by(STRIDE).map(start).collect(),
             });
             at += run.len();
@@ -422,11 +437,33 @@ impl FileIndex {
         while entries.pop_if(|e| e.damage.is_some()).is_some() {}
         self.content = content.clone();
         let at = match self.entries.last() {
-            Some(last) => last.end,
-            None if LogFile::open(name.clone(), content.clone()).is_ok() => HEADER_LEN,
-            None => return,
+            Some(last) => Some(last.end),
+            None => (LogFile::open(name.clone(), content.clone()).is_ok()).then_some(HEADER_LEN),
         };
-        self.read_on(name, at);
+        if let Some(at) = at {
+            self.read_on(name, at);
+        }
+        self.with_hidden = self.clone().read_past_damage(name);
+    }
+
+    /// A server stops reading at a damaged header or length. The records behind it are still on
+    /// the disk, so a picture of the file has to look for them.
+    fn read_past_damage(mut self, name: &FileName) -> Option<(u64, Arc<Vec<IndexedRecord>>)> {
+        let mut first = None;
+        loop {
+            let sound = self.entries.iter().rposition(|it| it.damage.is_none());
+            let end = sound.map_or(HEADER_LEN, |it| self.entries[it].end);
+            let Some(found) = next_sound_record(name, &self.content, end) else {
+                return Some((first?, self.entries));
+            };
+            Arc::make_mut(&mut self.entries).truncate(sound.map_or(0, |it| it + 1));
+            if found > end {
+                let zxid = self.number(name, end);
+                self.push((zxid, Stamp::default()), found, Some(RecordDamage::Corrupt));
+            }
+            first = first.or(Some(found));
+            self.read_on(name, found);
+        }
     }
 
     fn read_on(&mut self, name: &FileName, at: u64) {
@@ -491,6 +528,19 @@ pub(crate) fn same(known: &Content, content: &Content) -> bool {
     known.len() == content.len() && content.same_until(known) == content.len()
 }
 
+/// The offset of the first sound record that begins at `from` or later.
+fn next_sound_record(name: &FileName, content: &Content, from: u64) -> Option<u64> {
+    let bytes = content.read(from..content.data_end().clamp(from, from + SEARCH_MAX));
+    // A record begins with a checksum of 32 bits in a field of 64.
+    let heads = (from..).zip(bytes.array_windows::<8>());
+    let heads = heads.filter(|(_, head)| (1..1 << 32).contains(&u64::from_be_bytes(**head)));
+    heads.map(|it| it.0).find(|at| {
+        let has_end = frame_end(content, *at).is_some_and(|end| content.read(end - 1..end) == b"B");
+        let read = || LogFile::resume(name.clone(), content.clone(), *at).next_record();
+        has_end && matches!(read(), Ok(Ok(_)))
+    })
+}
+
 /// Where the record at `start` ends, if its length field is plausible.
 fn frame_end(content: &Content, start: u64) -> Option<u64> {
     let head = content.read(start + 8..start + 12);
@@ -503,13 +553,16 @@ fn frame_end(content: &Content, start: u64) -> Option<u64> {
 /// The offset up to which a file survives a power loss.
 fn durable_end(disk: &Disk, name: &FileName) -> u64 {
     let file = disk.file(name).filter(|_| disk.name_is_durable(name));
-    file.map_or(0, |file| file.durable_end())
+    // A bit that flips among the preallocated zeros is durable data too, but the records that are
+    // written before it need not be.
+    let unchanged = |file: FileRef<'_>| file.content().same_until(file.durable());
+    file.map_or(0, |file| file.durable_end().min(unchanged(file)))
 }
 
 /// Whether the whole snapshot file survives a power loss. Its data must be fsynced. So must its directory entry, unless the file
 /// replaces a complete, durable snapshot of the same name.
 fn is_durable(disk: &Disk, name: &FileName) -> bool {
-    let whole = |file: zablab_store::storage::FileRef<'_>| file.durable_end() >= file.data_end();
+    let whole = |file: FileRef<'_>| file.durable_end() >= file.data_end();
     let had_it = || {
         let before = disk.durable_content(name);
         before.is_some_and(|content| Packing::of_name(name).looks_whole(content))

@@ -1,4 +1,4 @@
-//! Draws the bytes of a record or of a snapshot's znode in the upper box, and offers their bits.
+//! Draws the bytes of a part of a file, such as a record, in the upper box, and offers their bits.
 //!
 //! ```text
 //!   checksum                 length        session     zxid
@@ -18,7 +18,7 @@ use crate::stage::marks::Layer;
 use crate::stage::svg::TextAnchor;
 use zablab_sim::world::{Command, DiskFault};
 use zablab_store::base::Order;
-use zablab_store::storage::ReadFiles;
+use zablab_store::storage::{FileName, ReadFiles};
 
 /// The heights of the title and of a row of fields.
 const TITLE: f32 = 29.0;
@@ -53,9 +53,10 @@ impl Sheet<'_> {
             self.title_y().min(self.heights.upper.y + 16.0),
         );
         let mut right = self.close_button(subject.focus.showing(UpperBox::Tree));
-        right = part
-            .byte
-            .map_or(right, |it| self.draw_bits(part, it, right));
+        right = match part.byte {
+            Some(offset) => self.draw_bits(part, offset, right),
+            None => self.draw_neighbours(part, right),
+        };
         self.text(
             "upper/title",
             (upper.x + 12.0..right - 4.0, y, TextAnchor::Start),
@@ -109,6 +110,7 @@ impl Sheet<'_> {
         }
         let record = self
             .opened_rank()
+            .filter(|_| part.is_record)
             .map(|it| (self.axis.x_of(it), self.axis.x_of(it + 1)));
         if let Some((left, right)) = record {
             let (edge, disk, tape) = (
@@ -126,6 +128,44 @@ impl Sheet<'_> {
             ];
             self.shape("bytes/fan", Layer::Band, &corners, "storage-lens");
         }
+    }
+
+    /// Lets a text that has been drawn open the part of a file at an offset.
+    pub(super) fn bytes_button(&mut self, file: &FileName, offset: u64, place: Option<Area>) {
+        let subject = self.subject;
+        let has_bytes = (subject.disk.files.content(file)).is_some_and(|it| !it.is_empty());
+        if let Some(place) = place.filter(|_| has_bytes && subject.shows_data()) {
+            let upper = UpperBox::Bytes(file.clone(), PartOfFile::At(offset));
+            self.button(
+                ("storage-bytes", subject.id_of(file)),
+                say!(self.lang, "Show the bytes of {it}", "查看 {it} 的字节"; it = file),
+                place,
+                StoragePress::Focus(subject.focus.showing(upper)),
+            );
+        }
+    }
+
+    /// Draws the buttons for the previous and the next part, and returns their left edge.
+    fn draw_neighbours(&mut self, part: &OpenedPart, mut right: f32) -> f32 {
+        let (subject, lang, y) = (self.subject, self.lang, self.title_y());
+        let [previous, next] = subject.neighbours(part);
+        let buttons = [
+            (next, "next-part", "›", lang.pick("Next part", "下一部分")),
+            (
+                previous,
+                "previous-part",
+                "‹",
+                lang.pick("Previous part", "上一部分"),
+            ),
+        ];
+        for (upper, id, label, name) in buttons {
+            // At either end the button stays, because it may have the keyboard's focus.
+            let focus = subject
+                .focus
+                .showing(upper.unwrap_or_else(|| subject.upper()));
+            right = self.drawn_button(id, (right, y), (label, name), StoragePress::Focus(focus));
+        }
+        right
     }
 
     const fn byte_width(&self) -> f32 {

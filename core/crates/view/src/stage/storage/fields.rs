@@ -8,7 +8,7 @@ use super::subject::Subject;
 use crate::Lang;
 use crate::panels::disk::meaning::{self, FieldContext, Tone};
 use zablab_store::storage::{
-    Anatomy, Field, FileName, Name, PartKind, PartStatus, ReadFiles, Value,
+    Anatomy, Content, Field, FileName, Name, PartKind, PartStatus, ReadFiles, Value,
 };
 
 pub(super) struct OpenedPart {
@@ -17,6 +17,7 @@ pub(super) struct OpenedPart {
     /// The longest form first.
     pub(super) titles: Vec<String>,
     pub(super) is_damaged: bool,
+    pub(super) is_record: bool,
     pub(super) fields: Vec<ShownField>,
     /// The offset of the byte whose bits are offered.
     pub(super) byte: Option<u64>,
@@ -40,7 +41,7 @@ impl Subject<'_> {
         let mut anatomy = Anatomy::new(file.clone(), self.disk.files.content(&file)?.clone());
         let part = match &wanted {
             PartOfFile::At(offset) | PartOfFile::Byte(offset) => {
-                anatomy.advance(offset + 1);
+                anatomy.advance(offset.saturating_add(1));
                 anatomy.part(anatomy.part_at(*offset)?)?
             }
             PartOfFile::Znode(path) => {
@@ -69,11 +70,14 @@ impl Subject<'_> {
             split_torn_end(&mut fields, part.at.start + kept, lang);
         }
         let (word, about) = meaning::title(&part, &parsed);
-        let zxid = self
-            .opened_zxid(&file, part.at.start)
-            .map(|it| self.shot.outline.zxids().of(it));
+        let is_record = !matches!(part.kind, PartKind::Header | PartKind::Zeros);
+        let zxid = self.opened_zxid(&file, part.at.start).filter(|_| is_record);
+        let zxid = zxid.map(|it| self.shot.outline.zxids().of(it));
         let name = zxid.map_or_else(
-            || format!("{} {about}", word.get(lang)),
+            || match part.kind {
+                PartKind::Text => file.to_string(),
+                _ => format!("{} {about}", word.get(lang)).trim_end().to_owned(),
+            },
             |it| say!(lang, "Record {it}", "记录 {it}"; it),
         );
         let (len, offset, verdict) = (
@@ -107,6 +111,7 @@ impl Subject<'_> {
             at: part.at,
             titles,
             is_damaged: status != PartStatus::Whole,
+            is_record,
             fields,
             byte: if let PartOfFile::Byte(it) = wanted {
                 Some(it)
@@ -114,6 +119,25 @@ impl Subject<'_> {
                 None
             },
         })
+    }
+
+    /// The parts before and after one. They continue in the neighbouring files, so that every byte
+    /// of the disk can be reached.
+    pub(super) fn neighbours(&self, part: &OpenedPart) -> [Option<UpperBox>; 2] {
+        let files = &self.disk.files;
+        let len = |name: &FileName| files.content(name).map_or(0, Content::len);
+        let mut names = files.names();
+        names.retain(|it| len(it) > 0);
+        let previous = match part.at.start.checked_sub(1) {
+            Some(offset) => Some((&part.file, offset)),
+            None => (names.iter().rfind(|it| **it < part.file)).map(|it| (it, len(it) - 1)),
+        };
+        let next = match part.at.end < len(&part.file) {
+            true => Some((&part.file, part.at.end)),
+            false => names.iter().find(|it| **it > part.file).map(|it| (it, 0)),
+        };
+        let opened = |(file, at): (&FileName, _)| UpperBox::Bytes(file.clone(), PartOfFile::At(at));
+        [previous.map(opened), next.map(opened)]
     }
 
     /// The zxid of the record that has the byte at this offset, as the tape names it.

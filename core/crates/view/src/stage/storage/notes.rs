@@ -56,16 +56,9 @@ impl Sheet<'_> {
             .map_or(disk.right(), |it| self.axis.x_after(it));
         let (bottom, top) = (disk.bottom() - 13.0, disk.y + 12.0);
         for (right, y) in [(disk.right(), bottom), (disk.right(), top), (head, top)] {
-            if self
-                .note(
-                    "disk/epochs",
-                    (0.0..right - 12.0, y, TextAnchor::End),
-                    &texts,
-                    ink,
-                )
-                .is_some()
-            {
-                break;
+            let place = (0.0..right - 12.0, y, TextAnchor::End);
+            if let place @ Some(_) = self.note("disk/epochs", place, &texts, ink) {
+                return self.bytes_button(&at_risk.unwrap_or("currentEpoch").into(), 0, place);
             }
         }
     }
@@ -217,7 +210,7 @@ impl Sheet<'_> {
         if !is_unplanned || subject.replay().is_some() || subject.scene.restore.is_some() {
             return;
         }
-        let is_sound = subject.disk.runs().all(|(_, it)| it.damage.is_none());
+        let is_sound = subject.disk.runs().all(|(_, it)| it.is_readable());
         let usable = subject
             .disk
             .snapshots

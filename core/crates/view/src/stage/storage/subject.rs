@@ -308,7 +308,7 @@ impl<'a> Subject<'a> {
     /// The zxids at which the head can stop.
     pub(super) fn stops(&self) -> ZxidRanges {
         let mut stops = ZxidRanges::default();
-        for (_, run) in self.disk.runs().filter(|(_, it)| it.damage.is_none()) {
+        for (_, run) in self.disk.runs().filter(|(_, it)| it.is_readable()) {
             stops.add((run.first, run.last));
         }
         for backup in self

@@ -79,6 +79,7 @@ impl Subject<'_> {
                 let look = match run.damage {
                     Some(RecordDamage::Torn) => RecordLook::Torn,
                     Some(RecordDamage::Corrupt) => RecordLook::Corrupt,
+                    None if run.is_hidden => self.evident(RecordLook::Unreachable),
                     None if run.is_durable => RecordLook::Durable,
                     None => RecordLook::Volatile,
                 };

@@ -117,6 +117,7 @@ impl Subject<'_> {
         let look = match (run.damage, known) {
             (Some(RecordDamage::Torn), _) => RecordLook::Torn,
             (Some(RecordDamage::Corrupt), _) => RecordLook::Corrupt,
+            (None, _) if run.is_hidden => self.evident(RecordLook::Unreachable),
             (None, Some(it @ RecordLook::Unreachable)) => self.evident(it),
             (None, Some(RecordLook::Volatile | RecordLook::Durable)) if run.is_durable => {
                 RecordLook::Durable
@@ -324,15 +325,12 @@ impl Sheet<'_> {
                 tape.center().y + 1.0,
                 TextAnchor::Middle,
             );
-            self.text(
-                "tape/zeros",
-                place,
-                &[
-                    lang.pick("preallocated zeros", "预分配的零"),
-                    lang.pick("zeros", "零"),
-                ],
-                Ink::QUIET,
-            );
+            let texts = [
+                lang.pick("preallocated zeros", "预分配的零"),
+                lang.pick("zeros", "零"),
+            ];
+            let place = self.text("tape/zeros", place, &texts, Ink::QUIET);
+            self.bytes_button(&log.name, u64::MAX, place);
         }
         let (class, ink, remark, state) = match () {
             () if is_deleted => ("storage-deleted", Ink::STRUCK, "", "deleted"),
@@ -442,7 +440,10 @@ impl Sheet<'_> {
                     ],
                     _ => vec![lang.pick("no records", "没有记录").to_owned()],
                 };
-                self.text(&format!("gap/{first}"), span, &texts, Ink::QUIET);
+                let place = self.text(&format!("gap/{first}"), span, &texts, Ink::QUIET);
+                if let Some(log) = main.log.filter(|_| main.kind == SegmentKind::EmptyFile) {
+                    self.bytes_button(&self.axis.logs[log].0.name, 0, place);
+                }
                 return;
             }
             SegmentKind::Deleted => {

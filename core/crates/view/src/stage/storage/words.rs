@@ -8,7 +8,7 @@ use crate::facts::servers::files::{SnapshotFile, SnapshotState};
 use crate::stage::marks::{backup_name, restore_words, role_words, trial_words};
 use crate::stage::words;
 use crate::telling::moves::recovery::precedes_all_writes;
-use zablab_store::model::{Record, TxnBody};
+use zablab_store::model::Record;
 use zablab_store::storage::backup::NotRestorable;
 
 impl Subject<'_> {
@@ -137,14 +137,6 @@ impl Subject<'_> {
         let named = self.story().writes.iter().zip(&self.scene.named_zxids);
         let named = named.filter(|(_, zxid)| self.story().is_bare && **zxid == Some(record.zxid()));
         let mut texts = Vec::from_iter(named.map(|(it, _)| it.name.get(lang).to_owned()));
-        if let TxnBody::Multi(parts) = &record.txn.body
-            && parts.iter().all(|it| matches!(it, TxnBody::Delete { .. }))
-            && let Some(path) = parts.last().and_then(TxnBody::path)
-        {
-            let more = parts.len() - 1;
-            texts.push(say!(lang, "delete {path} +{more}", "删除 {path} +{more}"; path, more));
-            texts.push(lang.pick("delete", "删除").to_owned());
-        }
         texts.extend(words::operation(record, lang));
         texts.retain(|_| self.shows_data());
         texts
