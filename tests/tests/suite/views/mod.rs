@@ -5,6 +5,7 @@ mod full_view;
 mod moves;
 mod outside_clients;
 mod paper;
+mod plot;
 mod run_file;
 mod service;
 mod stage;
