@@ -78,6 +78,35 @@ fn five_servers_keep_writing_through_a_split_and_its_repair_in_at_most_eight_pre
     });
 }
 
+#[test]
+fn steady_writing_shows_what_a_write_costs_and_links_to_the_experiments() {
+    in_browser(async |site, browser| {
+        for (width, height) in [(1366, 768), (720, 450), (390, 664)] {
+            let view = without_motion(View::sized(width, height));
+            let page = browser.open(&site.page(), "s=sandbox-3", "", &view).await;
+            assert_eq!(page.count("[data-kind=write-count]").await, 0);
+            page.take_clock().await;
+            page.press("write-form", "keep").await;
+            play_until(&page, "[data-kind=write-strip][aria-label*=': 4.']").await;
+            // A write through one of two followers needs a REQUEST and three messages for each.
+            for (id, start) in [("messages", "7 messages"), ("fsyncs", "1.00 fsyncs")] {
+                let count = format!("[data-kind=write-count][data-id={id}]");
+                assert!(page.text(&count).await.starts_with(start), "{id}");
+            }
+            let is_in_one_line = "(all => all.length === 3 && all.every(it =>
+                it.top === all[0].top && it.right <= innerWidth && it.bottom <= innerHeight
+            ))([...document.querySelectorAll('a[data-kind=write-count]')]
+                .map(it => it.getBoundingClientRect()))";
+            assert_eq!(page.value(is_in_one_line).await, true, "{width}");
+            page.press("write-count", "messages").await;
+            page.wait_until("location.search.includes('s=voters-and-observers')")
+                .await;
+            play_until(&page, "[data-kind=dot]").await;
+            page.assert_console_clean().await;
+        }
+    });
+}
+
 async fn spoken(page: &Page) -> String {
     let text = page
         .value(&format!("{}.textContent", of("speaker", "captions")))

@@ -274,7 +274,8 @@ fn a_failed_run_is_hollow_and_can_be_chosen_even_without_a_value() {
 #[test]
 fn thousands_of_events_do_not_make_the_picture_larger_than_its_pixels() {
     let script = "# vary: fsync=1ms,2ms\n# measure: fsyncs, messages\nensemble servers=3\n\
-        until quiet\nclient a\nuntil quiet\nbeat start\na recipe write /n per-second=1000\nrun 3s\n";
+        until quiet\nclient a\nuntil quiet\nbeat start\na recipe write /n per-second=1000\n\
+        run 3s\n";
     let mut sweep = Sweep::new(experiment(script));
     while sweep.results().rounds() == 0 {
         sweep.advance(1_000);

@@ -1,7 +1,7 @@
 //! What a front end reads to show the controls of the sandbox.
 
 use zablab_sim::protocol::Profile;
-use zablab_view::live::WriteStrip;
+use zablab_view::live::{Measure, WriteStrip};
 use zablab_view::stage::StageLayout;
 
 use super::Lab;
@@ -24,8 +24,10 @@ impl Lab {
 
     /// The layout that a link has to name, because its lesson or its script does not.
     pub(crate) fn linked_layout(&self) -> Option<StageLayout> {
-        let (run, choice) = (&self.player.run, &self.player.reader.layout_choice);
-        let shown = self.layout();
+        // An experiment chooses the layout of its run, which must not become that of the lesson.
+        let player = (self.experiment_behind()).map_or(&self.player, |_| self.linked_player());
+        let (run, choice) = (&player.run, &player.reader.layout_choice);
+        let shown = player.layout();
         let is_chosen = choice.layout.is_some() || choice.restore_in(run).is_some();
         match run.origin() {
             // An address holds for all chapters, which may be about different servers.
@@ -72,6 +74,12 @@ impl Lab {
     pub fn write_strip(&self) -> Option<WriteStrip> {
         let run = &self.player.run;
         WriteStrip::of(&run.branch().index.live, run.world()?)
+    }
+
+    /// A measure over the last 20 seconds of steady writing.
+    pub fn recent(&self, measure: Measure) -> Option<f64> {
+        let run = &self.player.run;
+        run.branch().index.live.recent(measure, run.world()?)
     }
 
     /// The number of voters with which the run began.
