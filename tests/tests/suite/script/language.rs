@@ -54,6 +54,8 @@ b recipe election /e
 b recipe barrier /b size=3
 b recipe barrier /b size=3 hold=1500ms
 b recipe group /g
+b recipe write /n
+b recipe write /n from=0 per-second=400
 store fencing=yes
 store fencing=no
 pause a
@@ -126,10 +128,14 @@ expect declared 1.7
 expect rpo 14
 expect rto 10s
 restore b1 to=1,2,3 until=1.60
+restore s to=1,2,3
+restore daily to=1,2,3
 copy b1 to=2
 admin-restore b1 to=2
 run 500ms
 run 1.5m
+run 0s..6s
+run 2s..2s
 step 3
 step
 at 1.256s
@@ -438,6 +444,24 @@ const BAD: &[(&str, (u32, u32), &str)] = &[
         "disk 2 flip file=log.1 offset=1 bit=8",
         (1, 37),
         "a bit must be from 0 to 7",
+    ),
+    ("run 3s..1s", (1, 5), "from the shorter to the longer"),
+    ("run 24..48s", (1, 5), "a duration like 500ms"),
+    ("run 24s..", (1, 10), "a duration like 500ms"),
+    (
+        "client a\na recipe write /n per-second=0",
+        (2, 30),
+        "writes per second must be from 1 to 10000",
+    ),
+    (
+        "client a\na recipe write /n per-secnd=5",
+        (2, 19),
+        "did you mean \"per-second\"?",
+    ),
+    (
+        "backup policy from=1 full=1s\nrestore polcy to=1,2,3",
+        (2, 9),
+        "did you mean \"policy\"?",
     ),
     ("step 1000001", (1, 6), "from 1 to 1000000"),
     ("\"run\" 1s", (1, 1), "a verb or a client"),

@@ -5,14 +5,14 @@ use std::sync::Arc;
 use zablab_core::scenario::{Options, Progress, Runner, parse, print, recorded};
 use zablab_tests::seeds;
 
-fn played(script: &str) -> (Runner, Progress) {
+pub(super) fn played(script: &str) -> (Runner, Progress) {
     let program = parse(script).unwrap_or_else(|why| panic!("{why}\n{script}"));
     let mut runner = Runner::new(Arc::new(program), Options::default());
     let progress = runner.finish_with(&mut ());
     (runner, progress)
 }
 
-fn passes(script: &str) -> Runner {
+pub(super) fn passes(script: &str) -> Runner {
     let (runner, progress) = played(script);
     assert_eq!(progress, Progress::Finished, "{script}");
     let failed: Vec<_> = runner.checks().iter().filter(|it| !it.ok).collect();

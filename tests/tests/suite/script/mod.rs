@@ -5,6 +5,7 @@ mod live_driver;
 mod live_faults;
 mod live_strictness;
 mod live_strikes;
+mod loads_and_schedules;
 mod loops_and_messages;
 mod manual;
 mod recorder;

@@ -112,6 +112,9 @@ impl Fork {
             self.seen.line_steps - 1,
             self.world().now().since(self.seen.line_began),
         );
+        if let Action::RunBetween(range) = rest {
+            rest = Action::Run(range.middle());
+        }
         let first_part = match (&mut rest, self.runner.wait_so_far()) {
             _ if done == 0 => None,
             (Action::Step(steps), _) => {

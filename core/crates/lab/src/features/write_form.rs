@@ -111,7 +111,10 @@ impl<'a> WriteForm<'a> {
 
     /// The commands that start the steady writer, with a new client if there is none.
     pub(crate) fn steady_commands(&self, path: String, from: u32) -> Vec<Command> {
-        let recipe = Recipe::Write { from };
+        let recipe = Recipe::Write {
+            from,
+            per_second: None,
+        };
         if let Some(it) = self.client() {
             return vec![Command::Recipe {
                 client: it.name.clone(),
@@ -294,7 +297,7 @@ impl<'a> WriteForm<'a> {
         let counted = || {
             let client = steady_writer(self.world).or_else(|| self.client())?;
             let running = client.recipe()?;
-            let Recipe::Write { from } = running.recipe else {
+            let Recipe::Write { from, .. } = running.recipe else {
                 return None;
             };
             let is_current =

@@ -10,7 +10,7 @@ use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::protocol::zab::sync_plan::SyncMode;
 use zablab_sim::world::client::ClientState;
 use zablab_sim::world::command::{Command, PacketMatch};
-use zablab_sim::world::config::Config;
+use zablab_sim::world::config::{Config, Range};
 use zablab_sim::world::recipe::RecipeState;
 use zablab_store::base::{Duration, Instant, ServerId};
 use zablab_store::model::{Ensemble, Epoch, ErrorCode, EventKind, Request, Zxid};
@@ -49,6 +49,8 @@ pub enum Action {
     },
     /// Lets this much simulated time pass.
     Run(Duration),
+    /// `run 2s..4s`: lets the middle of the range pass. An experiment spreads its runs over the range.
+    RunBetween(Range),
     /// Runs this many events.
     Step(u64),
     /// Runs up to a simulated time.

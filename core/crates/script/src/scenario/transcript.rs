@@ -214,7 +214,7 @@ impl Witness for Transcript {
         }
         let shown = match &line.action {
             Action::Ensemble(_) | Action::Expect(_) | Action::Until { .. } => return,
-            Action::Run(_) | Action::Step(_) | Action::At { .. } => return,
+            Action::Run(_) | Action::RunBetween(_) | Action::Step(_) | Action::At { .. } => return,
             Action::Perform(command)
                 if matches!(&**command, Command::Outside { action, .. } if action.is_ping())
                     && !self.filter.wants(Kind::Detail) =>

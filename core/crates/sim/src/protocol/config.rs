@@ -40,6 +40,11 @@ impl Range {
             hi: Duration::from_ms(hi),
         }
     }
+
+    /// The middle, rounded down.
+    pub const fn middle(self) -> Duration {
+        Duration::from_us(self.lo.as_us().midpoint(self.hi.as_us()))
+    }
 }
 
 /// A run's configuration. The defaults are what a script's `ensemble` command gives without options.

@@ -187,7 +187,9 @@ impl Draft {
         let text = self.lines.text(line.at.line).to_owned();
         let after = match &line.action {
             _ if start.step == step => text,
-            Action::Run(_) => print::action(&Action::Run(end.now.since(now))),
+            Action::Run(_) | Action::RunBetween(_) => {
+                print::action(&Action::Run(end.now.since(now)))
+            }
             Action::Step(_) => print::action(&Action::Step(end.step - step)),
             // If the original `until` timed out, shorten its timeout, so that it still ends at the same simulated time after the
             // split.

@@ -209,6 +209,7 @@ fn take_over_writing(player: &Player, client: &Client) -> Option<MenuItem> {
         client: client.name.clone(),
         recipe: Recipe::Write {
             from: form.value.parse().unwrap_or(1),
+            per_second: None,
         },
         path: form.path,
     };

@@ -54,6 +54,7 @@ impl BegunLine {
     fn deadline(&self) -> Option<Instant> {
         match self.actions.front()? {
             Action::Run(span) | Action::Until { within: span, .. } => Some(self.since.0 + *span),
+            Action::RunBetween(range) => Some(self.since.0 + range.middle()),
             Action::At { instant, .. } => Some(*instant),
             _ => None,
         }
@@ -203,7 +204,7 @@ impl Live {
                     None => Ok(true),
                 }
             }
-            Action::Run(_) => Ok(is_over),
+            Action::Run(_) | Action::RunBetween(_) => Ok(is_over),
             // The runner refuses an instant that has passed.
             Action::At { instant, .. } if *instant >= job.since.0 => Ok(is_over),
             Action::Step(count) => {

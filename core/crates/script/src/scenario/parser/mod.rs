@@ -392,7 +392,7 @@ fn verb(first: &Piece, args: &mut Args, scope: &mut Scope) -> Result<Action, Scr
     Ok(match first.text.as_str() {
         "client" => client::declaration(args, scope)?,
         "outside" => Action::Perform(Arc::new(outside::command(args, scope)?)),
-        "run" => Action::Run(value::duration(&args.word(expected::SPAN)?)?),
+        "run" => run(&args.word(expected::SPAN)?)?,
         "step" => Action::Step(step_count(args)?),
         "at" => at(&args.word(sentence!("an instant like 1.256s", "时刻，如 1.256s"))?)?,
         "until" => fact::until(args, scope)?,
@@ -446,6 +446,13 @@ fn unknown(first: &Piece, args: &mut Args, scope: &Scope) -> ScriptError {
 fn id_in_name(name: &str) -> Option<&str> {
     name.strip_prefix(['S', 's'])
         .filter(|it| it.parse::<u8>().is_ok())
+}
+
+fn run(piece: &Piece) -> Result<Action, ScriptError> {
+    match piece.text.contains("..") {
+        true => value::range(piece).map(Action::RunBetween),
+        false => value::duration(piece).map(Action::Run),
+    }
 }
 
 fn step_count(args: &mut Args) -> Result<u64, ScriptError> {
@@ -604,6 +611,17 @@ impl Scope {
         }
         let known = self.clients.iter().map(String::as_str);
         Err(piece.expected_word(expected::END, known))
+    }
+
+    /// A backup, or a log shipping or policy, which stands for its newest backup.
+    fn restorable(&self, piece: &Piece) -> Result<String, ScriptError> {
+        if self.rules.contains(&piece.text) {
+            return Ok(piece.text.clone());
+        }
+        self.backup(piece).map_err(|_| {
+            let known = self.backups.iter().chain(&self.rules).map(String::as_str);
+            piece.expected_word(sentence!("a backup", "备份名"), known)
+        })
     }
 
     fn backup(&self, piece: &Piece) -> Result<String, ScriptError> {

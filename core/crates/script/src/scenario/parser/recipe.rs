@@ -10,6 +10,8 @@ use zablab_sim::world::recipe::{Recipe, RecipeState};
 
 /// The maximum number of items that a queue recipe puts or takes.
 const ITEMS_MAX: u64 = 1_000;
+/// The highest rate of a writer. On three servers, it uses up the steps of a run in a few seconds.
+const PER_SECOND_MAX: u64 = 10_000;
 
 /// Parses the command that starts a client's recipe: what follows `recipe` in `a recipe lock /lock hold=5s`.
 pub fn begin(client: String, args: &mut Args) -> Result<Command, ScriptError> {
@@ -40,8 +42,10 @@ pub fn begin(client: String, args: &mut Args) -> Result<Command, ScriptError> {
             let from = args
                 .option("from")
                 .map(|it| value::number(&it, what, 0, u32::MAX.into()));
+            let rate = sentence!("writes per second", "每秒写入次数");
             Recipe::Write {
                 from: from.transpose()?.unwrap_or(1) as u32,
+                per_second: number(args, "per-second", rate, PER_SECOND_MAX)?,
             }
         }
         _ => Recipe::Group,

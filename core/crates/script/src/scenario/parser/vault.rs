@@ -30,7 +30,11 @@ pub fn action(verb: &str, args: &mut Args, scope: &mut Scope) -> Result<Action, 
         "backup" => backup(args, scope)?,
         "vault" => Command::Vault(VaultOrder::Fault(fault(args, scope)?)),
         _ => {
-            let name = scope.backup(&args.word(expected::BACKUP)?)?;
+            let name = args.word(expected::BACKUP)?;
+            let name = match verb {
+                "restore" => scope.restorable(&name)?,
+                _ => scope.backup(&name)?,
+            };
             let to = args.required("to")?;
             match verb {
                 "restore" => {

@@ -52,6 +52,7 @@ pub fn action(action: &Action) -> String {
             format!("{client} {}", request::with_last_version(r))
         }
         Action::Run(d) => format!("run {d}"),
+        Action::RunBetween(it) => format!("run {}", range(*it)),
         Action::Step(n) => format!("step {n}"),
         Action::At { instant, after } => match after {
             None => format!("at {instant}s"),

@@ -15,8 +15,11 @@ pub fn recipe(recipe: Recipe, path: &str) -> String {
             line.add("size", size);
             line.add_some("hold", hold);
         }
-        Recipe::Config | Recipe::Election | Recipe::Group | Recipe::Write { from: 1 } => {}
-        Recipe::Write { from } => line.add("from", from),
+        Recipe::Config | Recipe::Election | Recipe::Group => {}
+        Recipe::Write { from, per_second } => {
+            line.add_some("from", Some(from).filter(|it| *it != 1));
+            line.add_some("per-second", per_second);
+        }
     }
     line.0
 }

@@ -14,6 +14,7 @@
 
 mod interrupt;
 mod last_version;
+mod schedule;
 mod streaming;
 mod trial;
 
@@ -367,7 +368,10 @@ impl Runner {
             Action::Ensemble(_) | Action::WhatIf(_) => {}
             Action::Note(text) => self.timeline.note(text),
             Action::Beat(name) => self.beat(name),
-            Action::Perform(command) => self.perform(Command::clone(command), line.at, witness)?,
+            Action::Perform(command) => match schedule::resolved(self.world(), command) {
+                Ok(command) => self.perform(command, line.at, witness)?,
+                Err(problem) => return fail(problem),
+            },
             Action::WriteWithLastVersion { client, request } => {
                 match last_version::command(self.world(), client, request) {
                     Ok(command) => self.perform(command, line.at, witness)?,
@@ -375,6 +379,7 @@ impl Runner {
                 }
             }
             Action::Run(d) => self.wait = Some(Wait::To(now + *d)),
+            Action::RunBetween(range) => self.wait = Some(Wait::To(now + range.middle())),
             Action::Step(n) => self.wait = Some(Wait::Steps(*n)),
             Action::At { instant, .. } if *instant < now => {
                 return fail(Problem::Misplaced(text!(

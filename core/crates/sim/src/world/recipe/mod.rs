@@ -10,7 +10,7 @@
 //! events and applies its effects, so a recipe's requests appear in the client's history like any other request.
 //!
 //! # Rules for every program
-//! - It has at most one outstanding request.
+//! - It has at most one outstanding request, unless it is a writer with a rate.
 //! - After a lost connection it does not guess whether a create succeeded. It sends a `sync` and then looks for the znode by its
 //!   unique name. It retries requests that are safe to repeat.
 //! - It watches as little as it can. A waiting client watches only its predecessor, so a release wakes one client and
@@ -74,8 +74,13 @@ pub enum Recipe {
     },
     /// Joins a group and tracks its members.
     Group,
-    /// Writes the numbers from `from` upwards to a znode, one every [`Self::WRITE_INTERVAL`], until it is stopped.
-    Write { from: u32 },
+    /// Writes the numbers from `from` upwards to a znode, until it is stopped.
+    Write {
+        from: u32,
+        /// The rate at which it writes without waiting for replies. With `None`, it writes every
+        /// [`Self::WRITE_INTERVAL`] if no request is outstanding.
+        per_second: Option<u32>,
+    },
 }
 
 impl Recipe {
@@ -298,7 +303,9 @@ impl RecipeProgram {
                 Self::Barrier(Barrier::new(path, name, size as usize, hold))
             }
             Recipe::Group => Self::Group(GroupMember::new(path, name)),
-            Recipe::Write { from } => Self::Writer(SteadyWriter::new(path, from)),
+            Recipe::Write { from, per_second } => {
+                Self::Writer(SteadyWriter::new(path, from, per_second))
+            }
         }
     }
 

@@ -112,6 +112,9 @@ pub struct Vault {
     pub policy: Option<Arc<Rule>>,
     /// The state of each continuous log shipping (a series of incremental backups), by name.
     pub ships: Arc<BTreeMap<Arc<str>, Shipping>>,
+    /// Each log shipping and policy that was ever started, oldest first, with the parent of a
+    /// shipping's first backup. A restore can name one that has stopped.
+    schedules: Vec<(Arc<str>, Option<Arc<str>>)>,
     /// Backups that the policy would delete if other backups did not depend on them.
     pub held: Arc<[Held]>,
     /// The capacity in bytes, or `None` if it is unlimited.
@@ -264,6 +267,7 @@ impl Default for Vault {
             backups: RedBlackTreeMapSync::new_sync(),
             policy: None,
             ships: Arc::default(),
+            schedules: Vec::new(),
             held: Arc::from([]),
             capacity: None,
             cut: false,

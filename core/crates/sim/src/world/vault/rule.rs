@@ -48,6 +48,7 @@ impl World {
             return Ok(self.vault_step(cause, Vec::new()));
         };
         self.server_exists(order.from)?;
+        self.vault.schedules.push((Arc::clone(&order.name), None));
         let run = self.vault.next_run();
         self.vault.policy = Some(Arc::new(Rule {
             order: order.clone(),
@@ -72,6 +73,8 @@ impl World {
         if self.vault.ships.contains_key(&order.name) {
             return Err(Refusal::BackupExists(order.name.to_string()));
         }
+        let schedule = (Arc::clone(&order.name), Some(Arc::clone(&order.parent)));
+        self.vault.schedules.push(schedule);
         let run = self.vault.next_run();
         let next = self.now + order.every;
         let shipping = Shipping {
@@ -298,6 +301,21 @@ impl World {
 }
 
 impl Vault {
+    /// Whether a policy or a log shipping of this name was ever started.
+    pub fn is_schedule(&self, name: &str) -> bool {
+        self.schedules.iter().any(|(it, _)| **it == *name)
+    }
+
+    /// The newest whole backup of the policy or log shipping `owner`. For a shipping that has none
+    /// yet, it is the backup that the shipping builds on.
+    pub fn newest_of(&self, owner: &str) -> Option<Arc<str>> {
+        let (_, parent) = self.schedules.iter().rfind(|(it, _)| **it == *owner)?;
+        let own = self.of(owner).into_iter();
+        let whole = own.filter(|(_, backup)| backup.manifest.is_whole());
+        let newest = whole.max_by_key(|(_, backup)| backup.begun_at);
+        newest.map(|(name, _)| name).or_else(|| parent.clone())
+    }
+
     /// The highest number in the names of the backups that the policy or log shipping `owner` made, or 0 if there are none.
     fn numbered(&self, owner: &str) -> u32 {
         let numbers = self.iter().filter_map(|(name, _)| number(name, owner));

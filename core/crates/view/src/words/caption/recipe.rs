@@ -57,6 +57,13 @@ pub(super) fn sentence(client: &Phrase, recipe: Recipe, path: &str, now: &Standi
         Recipe::Election => election(client, path, now),
         Recipe::Barrier { .. } => barrier(client, path, now),
         Recipe::Group => group(client, path, now),
+        Recipe::Write {
+            per_second: Some(rate),
+            ..
+        } => phrase!(
+            "{client} counts {path} up by {rate} a second, without waiting for replies.",
+            "{client}每秒把 {path} 的值递增 {rate} 次，不等待回复。"; client, path, rate
+        ),
         Recipe::Write { .. } => {
             phrase!("{client} counts {path} up, four times a second.", "{client}每秒把 {path} 的值递增四次。"; client, path)
         }
