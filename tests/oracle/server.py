@@ -127,12 +127,14 @@ def four_letters(port, word):
 
 class Server:
     """One server process on `home` (which holds version-2). With `peers` it is a member of an ensemble. `flags` go to its JVM.
+    `launcher` is a command that replaces itself with the JVM.
 
     Sessions end at multiples of the tick: with a long one those of a directory outlive our questions.
     """
 
-    def __init__(self, home, options=None, log_home=None, tick=600000, peers='', my_id=None, main=MAIN, flags=()):
-        self.home, self.options, self.main, self.flags = home, options, main, flags
+    def __init__(self, home, options=None, log_home=None, tick=600000, peers='', my_id=None, main=MAIN, flags=(),
+                 sync_limit=10, launcher=()):
+        self.home, self.options, self.main, self.flags, self.launcher = home, options, main, flags, launcher
         self.port, = free_ports(1)
         self.process = None
         self.log_file, self.config = home + '.log', home + '.cfg'
@@ -142,7 +144,7 @@ class Server:
         if log_home:
             lines.append('dataLogDir=' + log_home)
         if peers:
-            lines += ['initLimit=20', 'syncLimit=10', peers]
+            lines += ['initLimit=20', 'syncLimit=%d' % sync_limit, peers]
             with open(os.path.join(home, 'myid'), 'w') as f:
                 f.write('%d\n' % my_id)
         with open(self.config, 'w') as f:
@@ -150,8 +152,8 @@ class Server:
 
     def start(self, append=False):
         with open(self.log_file, 'ab' if append else 'wb') as log:
-            self.process = subprocess.Popen([*jvm(self.options), *self.flags, self.main, self.config], stdout=log, stderr=log,
-                                            stdin=subprocess.DEVNULL, start_new_session=True)
+            command = [*self.launcher, *jvm(self.options), *self.flags, self.main, self.config]
+            self.process = subprocess.Popen(command, stdout=log, stderr=log, stdin=subprocess.DEVNULL, start_new_session=True)
         return self
 
     def alive(self):

@@ -1,4 +1,5 @@
-//! `cargo xtask bench-live` and `bench-dirs`: measure the command line beside real ZooKeeper servers.
+//! `cargo xtask bench-live`, `bench-dirs` and `bench-costs`: measure the command line beside real
+//! ZooKeeper servers.
 
 use std::path::PathBuf;
 
@@ -9,10 +10,7 @@ use crate::{oracle, places, publish};
 
 /// Runs the Python `script` of a `task` on the given program, or else on the binary of a release.
 pub(crate) fn run(sh: &Shell, task: &str, script: &str, given: Option<PathBuf>) -> Result<()> {
-    ensure!(
-        cfg!(target_os = "linux"),
-        "{task} reads /proc, so it needs Linux"
-    );
+    ensure!(cfg!(target_os = "linux"), "{task} needs Linux");
     oracle::ready(sh)?;
     let program = given.map_or_else(|| publish::binary::build(sh), Ok)?;
     let modules = places::root().join("tests/oracle");

@@ -80,6 +80,8 @@ pub(crate) fn command() -> Command {
         task("bench-live", "Measure `zablab live` beside three real servers").arg(zablab()),
         task("bench-dirs", "Measure the reading of a million znodes beside a real server")
             .arg(zablab()),
+        task("bench-costs", "Repeat three of the lessons' experiments on real servers")
+            .arg(zablab()),
         forwarding("screenshots", "Take pictures of the moments that matter"),
         task("pictures", "Make the pictures in the READMEs and the manual")
             .after_help("What is needed and not given is built.")
@@ -133,6 +135,7 @@ pub(crate) fn run(sh: &Shell, matches: &ArgMatches) -> Result<()> {
         "bench-page" => shot::measure(sh, "page-bench", &texts("ARGS")),
         "bench-live" => server_bench::run(sh, task, "tests/clients/bench.py", path("PROGRAM")),
         "bench-dirs" => server_bench::run(sh, task, "tests/oracle/bench_dirs.py", path("PROGRAM")),
+        "bench-costs" => server_bench::run(sh, task, "tests/oracle/costs.py", path("PROGRAM")),
         "screenshots" => shot::run(sh, "page-screenshots", &texts("ARGS")),
         "pictures" => pictures::run(
             sh,
