@@ -36,7 +36,15 @@ const WITHOUT_CYCLES: [&str; 20] = [
     "web/src",
 ];
 const VIEW: &str = "core/crates/view/src";
-const VIEW_LAYERS: [&str; 6] = ["facts", "words", "telling", "panels", "stage", "figure"];
+const VIEW_LAYERS: [&str; 7] = [
+    "facts",
+    "words",
+    "telling",
+    "panels",
+    "stage",
+    "figure",
+    "experiment",
+];
 const CHECKS: &str = "core/crates/sim/src/check/";
 /// The protocol's modules that the invariant checker may use. They only define messages and states.
 const CHECKED: [&str; 2] = ["packet", "state"];

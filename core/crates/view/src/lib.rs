@@ -4,7 +4,7 @@
 //! however it was reached. Playback and input handling are not in this crate. Every text exists in both languages, and the front
 //! end picks one.
 //!
-//! The crate has six layers, and each uses only those before it:
+//! The crate has seven layers, and each uses only those before it:
 //!
 //! 1. `facts`: where each write is, what each server holds, whether writes can commit, and the
 //!    incidents and episodes of a run.
@@ -13,12 +13,14 @@
 //! 4. `panels`: the [`Frame`] of the full view, and the data of panels and menus.
 //! 5. [`stage`]: the animated picture of a run, as SVG.
 //! 6. [`figure`]: the stage as a file, which is a still picture, a sequence chart or an animation.
+//! 7. [`experiment`]: the results of many runs of one script, and their plot.
 //!
 //! The modules of the first four are exported without the name of their layer.
 
 #[macro_use]
 extern crate zablab_store;
 
+pub mod experiment;
 mod facts;
 pub mod figure;
 mod panels;

@@ -3,22 +3,20 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use super::measure::Measure;
+use super::tally::{Tally, TallyKind, steady_writer};
 use crate::facts::decisions;
 use crate::facts::servers::log_index::LogIndex;
-use crate::facts::writes::{Fate, Gone, Notes, WriteId, Writes};
+use crate::facts::writes::{Fate, Gone, Notes, Writes};
 use zablab_sim::check::Monitor;
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::zab::sync_plan::{SyncMode, SyncPlan};
-use zablab_sim::world::{
-    Actor, Cause, Client, Command, Outcome, Payload, Recipe, RequestOutcome, Step, VaultEvent,
-    World,
-};
+use zablab_sim::world::{Actor, Cause, Command, Outcome, Payload, Step, VaultEvent, World};
 use zablab_store::base::{Duration, Instant, ServerId, StepLog};
-use zablab_store::model::ErrorCode;
 
-/// A longer time without a confirmed write is an outage.
-const GAP_MAX: Duration = Duration::from_s(1);
+/// How far back the counts of a run that is being watched reach.
+const RECENT: Duration = Duration::from_s(20);
 
 /// A step that is not routine, and so gets a picture of its own.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +32,7 @@ pub enum LiveEvent {
     CaughtUp,
 }
 
-/// Confirmed writes that are gone, as ascending indices into [`LiveLog::confirmed`].
+/// Confirmed writes that are gone, as the ascending numbers of their OKs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Losses {
     /// A restore has given these up on purpose.
@@ -45,47 +43,21 @@ pub(super) struct Losses {
 /// Each list is ordered by the number of steps after which its entries hold.
 #[derive(Clone, Debug, Default)]
 pub struct LiveLog {
-    /// When steady writing began, or `None` where it ended.
-    periods: Vec<(u64, Option<Instant>)>,
-    pub(super) confirmed: Vec<(u64, (Instant, WriteId))>,
+    pub(super) tally: Tally,
     /// Each entry is complete, because a restore can bring writes back.
     losses: Vec<(u64, Arc<Losses>)>,
-    pub(super) outages: Vec<(u64, Range<Instant>)>,
     pub(super) events: Vec<(u64, (Instant, LiveEvent))>,
     plans: Vec<(u64, (ServerId, SyncPlan))>,
-}
-
-/// The first client that runs the recipe `write`.
-pub fn steady_writer(world: &World) -> Option<&Client> {
-    world.clients().iter().find(|client| {
-        client
-            .recipe()
-            .is_some_and(|it| it.is_running() && matches!(it.recipe, Recipe::Write { .. }))
-    })
 }
 
 impl LiveLog {
     /// Records a step. `world` is the state right after it.
     pub fn note(&mut self, step: &Step, world: &World) {
-        let (steps, is_writing) = (step.id.0 + 1, steady_writer(world).is_some());
-        if !is_writing && self.periods.is_empty() {
+        if self.tally.periods.is_empty() && steady_writer(world).is_none() {
             return;
         }
-        let confirmed = step
-            .outcomes
-            .iter()
-            .find_map(|outcome| confirmed_by(outcome, world));
-        if (confirmed.is_some() || !is_writing)
-            && let Some(outage) = self.open_outage(steps, step.at)
-        {
-            self.outages.push((steps, outage));
-        }
-        if let Some(write) = confirmed {
-            self.confirmed.push((steps, (step.at, write)));
-        }
-        if is_writing != self.writing_since(steps).is_some() {
-            self.periods.push((steps, is_writing.then_some(step.at)));
-        }
+        self.tally.note(step, world);
+        let steps = step.id.0 + 1;
         for decision in decisions(step) {
             if let Decision::PlannedSync { learner, plan, .. } = decision {
                 self.plans.push((steps, (*learner, *plan)));
@@ -98,7 +70,7 @@ impl LiveLog {
 
     /// Records which confirmed writes are gone. It follows [`Self::note`] for the same step.
     pub fn note_losses(&mut self, step: &Step, world: &World, monitor: &Monitor, notes: &Notes) {
-        if self.confirmed.is_empty() {
+        if self.tally.events.is_empty() {
             return;
         }
         // Reading every disk is slow, so it waits for a restore or a broken guarantee, and is then
@@ -114,15 +86,18 @@ impl LiveLog {
         let is_due = step.outcomes.iter().any(restores)
             || broken().any(|violation| may_change || violation.at == step.id)
             || may_change && !self.losses.is_empty();
-        if !is_due {
+        if !is_due || self.tally.confirmed(steps) == 0 {
             return;
         }
         let (writes, mut logs) = (Writes::at(world, monitor, notes), LogIndex::default());
         let mut losses = Losses::default();
-        for (index, (_, (_, write))) in self.confirmed.iter().enumerate() {
-            match writes.state(*write, &mut logs).fate {
-                Fate::Lost(Gone::Declared) => losses.undone.push(index),
-                Fate::Lost(_) => losses.lost.push(index),
+        for (_, event) in &self.tally.events {
+            let TallyKind::Ok { write, number, .. } = event.kind else {
+                continue;
+            };
+            match writes.state(write, &mut logs).fate {
+                Fate::Lost(Gone::Declared) => losses.undone.push(number),
+                Fate::Lost(_) => losses.lost.push(number),
                 _ => {}
             }
         }
@@ -171,10 +146,8 @@ impl LiveLog {
     #[must_use]
     pub fn before(&self, steps: u64) -> Self {
         Self {
-            periods: self.periods.up_to(steps).to_vec(),
-            confirmed: self.confirmed.up_to(steps).to_vec(),
+            tally: self.tally.before(steps),
             losses: self.losses.up_to(steps).to_vec(),
-            outages: self.outages.up_to(steps).to_vec(),
             events: self.events.up_to(steps).to_vec(),
             plans: self.plans.up_to(steps).to_vec(),
         }
@@ -182,22 +155,19 @@ impl LiveLog {
 
     /// When the steady writing began that goes on after `steps` steps.
     pub fn writing_since(&self, steps: u64) -> Option<Instant> {
-        self.periods.up_to(steps).last()?.1
+        self.tally.writing_since(steps)
     }
 
     pub(super) fn first_start(&self, steps: u64) -> Option<Instant> {
-        self.periods.up_to(steps).first()?.1
+        let (_, (at, _)) = self.tally.periods.up_to(steps).first()?;
+        Some(*at)
     }
 
     /// The positions around `steps` between which steady writing neither begins nor ends.
     pub fn period(&self, steps: u64) -> Range<u64> {
-        let start = self.periods.up_to(steps).last().map_or(0, |it| it.0);
-        start
-            ..self
-                .periods
-                .beyond(steps)
-                .first()
-                .map_or(u64::MAX, |it| it.0)
+        let periods = &self.tally.periods;
+        let start = periods.up_to(steps).last().map_or(0, |it| it.0);
+        start..periods.beyond(steps).first().map_or(u64::MAX, |it| it.0)
     }
 
     /// The event of the last of the first `steps` steps.
@@ -206,23 +176,18 @@ impl LiveLog {
         (*at == steps).then_some(event)
     }
 
-    pub(super) fn open_outage(&self, steps: u64, now: Instant) -> Option<Range<Instant>> {
-        let began = self.writing_since(steps)?;
-        let last = self.confirmed.up_to(steps).last();
-        let start = last.map_or(began, |(_, (at, _))| began.max(*at));
-        (now.since(start) > GAP_MAX).then_some(start..now)
+    /// A measure over the 20 seconds before the moment of `world`. It counts from the first OK in
+    /// them to the last, because a write that is half done would make the number flicker.
+    pub fn recent(&self, measure: Measure, world: &World) -> Option<f64> {
+        let (last, _) = self.tally.last_ok(world.steps())?;
+        let window = Instant(world.now().0.saturating_sub(RECENT.as_us()))..last;
+        let mut events = self.tally.events(&window);
+        let first = events.find(|it| matches!(it.kind, TallyKind::Ok { .. }))?;
+        let span = first.at + Duration::from_us(1)..last;
+        self.tally.value(measure, &span)
     }
 }
 
 fn changes_log(plan: &SyncPlan) -> bool {
     plan.mode != SyncMode::Diff || plan.count > 0
-}
-
-fn confirmed_by(outcome: &Outcome, world: &World) -> Option<WriteId> {
-    let Outcome::Told { client, entry, .. } = outcome else {
-        return None;
-    };
-    let asked = &world.clients()[usize::from(client.0)].history[*entry as usize];
-    let is_ok = matches!(&asked.outcome, RequestOutcome::Told { reply, .. } if reply.outcome() == ErrorCode::Ok);
-    (is_ok && asked.request.is_write()).then(|| WriteId::request(*client, *entry))
 }

@@ -2,9 +2,13 @@
 //! that is written along with it, and never replay it.
 
 mod log;
+mod measure;
 mod status;
 mod strip;
+mod tally;
 
-pub use log::{LiveEvent, LiveLog, steady_writer};
+pub use log::{LiveEvent, LiveLog};
+pub use measure::Measure;
 pub use status::status;
 pub use strip::{StripGap, StripLoss, StripMark, WriteStrip};
+pub use tally::{MessageKind, Tally, TallyEvent, TallyKind, steady_writer};

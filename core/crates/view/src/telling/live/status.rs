@@ -1,7 +1,8 @@
 //! The text below the stage while a client keeps writing. It names no single write, so it stays long enough to be read.
 
-use super::log::{LiveEvent, LiveLog, steady_writer};
+use super::log::{LiveEvent, LiveLog};
 use super::strip::length_of;
+use super::tally::steady_writer;
 use crate::Text;
 use crate::facts::members::{machines, quorum};
 use crate::facts::service::{self, Service};
@@ -16,8 +17,9 @@ use zablab_store::base::{ServerId, StepLog};
 /// explanation.
 pub fn status(log: &LiveLog, world: &World) -> Option<(Text, Text)> {
     let (writer, steps) = (steady_writer(world)?, world.steps());
-    let is_out = log.open_outage(steps, world.now()).is_some();
+    let is_out = log.tally.open_outage(steps, world.now()).is_some();
     let ended = log
+        .tally
         .outages
         .up_to(steps)
         .beyond(log.period(steps).start)

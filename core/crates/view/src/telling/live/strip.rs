@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::log::{LiveEvent, LiveLog};
+use super::tally::TallyKind;
 use crate::Text;
 use crate::words::names::lasting;
 use zablab_sim::world::command::CommandClass;
@@ -63,16 +64,16 @@ impl WriteStrip {
             is_open,
         };
         let (confirmed, outages, events) = (
-            log.confirmed.up_to(steps),
-            log.outages.up_to(steps),
+            log.tally.events.up_to(steps),
+            log.tally.outages.up_to(steps),
             log.events.up_to(steps),
         );
-        let first = confirmed.partition_point(|(_, (at, _))| *at < edge);
+        let first = confirmed.partition_point(|(_, it)| it.at < edge);
         let ticks = |is_meant: &dyn Fn(usize) -> bool| -> Vec<u64> {
-            let meant = (first..)
-                .zip(&confirmed[first..])
-                .filter(|(index, _)| is_meant(*index));
-            meant.map(|(_, (_, (at, _)))| place(*at)).collect()
+            let meant = confirmed[first..].iter().filter(
+                |(_, it)| matches!(it.kind, TallyKind::Ok { number, .. } if is_meant(number)),
+            );
+            meant.map(|(_, it)| place(it.at)).collect()
         };
         let is_in = |gone: &[usize], index: usize| gone.binary_search(&index).is_ok();
         let loss = |gone: &[usize]| StripLoss {
@@ -82,10 +83,10 @@ impl WriteStrip {
         let losses = log.losses_at(steps);
         let outages = &outages[outages.partition_point(|(_, it)| it.end <= edge)..];
         let events = &events[events.partition_point(|(_, (at, _))| *at < edge)..];
-        let open = log.open_outage(steps, now).map(|it| gap(&it, true));
+        let open = log.tally.open_outage(steps, now).map(|it| gap(&it, true));
         Some(Self {
             offset_ms: edge.since(origin).as_ms(),
-            total: confirmed.len() - losses.undone.len() - losses.lost.len(),
+            total: log.tally.confirmed(steps) - losses.undone.len() - losses.lost.len(),
             ticks: ticks(&|index| !is_in(&losses.undone, index) && !is_in(&losses.lost, index)),
             undone: loss(&losses.undone),
             lost: loss(&losses.lost),
