@@ -33,6 +33,7 @@
 //!   playing     the player, what the reader is doing, and what the buttons do
 //!   run         branches, the position and undo
 //!   content     lessons, their tasks, the glossary and the library
+//!   experiment  the runs of a script with several values of one number
 //!   explore     the failure map of a script
 //!   base        anchors, notices and other small types
 //! ```
@@ -42,6 +43,7 @@ extern crate zablab_store;
 
 mod base;
 mod content;
+pub mod experiment;
 pub mod explore;
 mod features;
 mod lab;
@@ -101,7 +103,7 @@ pub use base::work::{Work, WorkKind};
 #[cfg(feature = "embedded")]
 pub use content::gallery::scenarios;
 pub use content::gallery::{Badge, Card, Group, Library, USUAL_SCENARIO, sandbox};
-pub use content::gallery::{lesson_after, sandbox_with_clients};
+pub use content::gallery::{ExperimentCard, lesson_after, sandbox_with_clients};
 pub use content::lesson::Flaw;
 pub use content::lesson::guide::{Choice, Question};
 pub use content::lesson::{

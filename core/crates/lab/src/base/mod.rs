@@ -6,6 +6,7 @@ pub(crate) mod commands;
 pub(crate) mod notice;
 pub(crate) mod other_rules;
 pub(crate) mod percent;
+pub(crate) mod script_head;
 pub mod unit;
 pub(crate) mod work;
 pub(crate) mod zkcli;

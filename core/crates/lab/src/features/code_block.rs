@@ -4,10 +4,10 @@ use zablab_script::scenario::{Action, print, recorded};
 use zablab_view::moves::OPENING_BEAT;
 use zablab_view::stage::StageLayout;
 
+use crate::base::script_head;
 use crate::content::lesson::script::verb_of;
 use crate::features::demonstration::first_own_step;
 use crate::playing::player::Player;
-use crate::run::script_head;
 
 /// A block needs this line to be recognised where its page drops the name of the language.
 const HEADER: &str = "zablab 1\n";

@@ -2,8 +2,9 @@
 
 use zablab_view::moves::{OPENING_BEAT, ScriptChapter, opening};
 
-use super::{Origin, Run, script_head};
+use super::{Origin, Run};
 use crate::base::anchor::Anchor;
+use crate::base::script_head;
 
 impl Run {
     /// The chapters after a script's last beat. A fork has those of its past.

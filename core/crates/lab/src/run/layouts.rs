@@ -11,7 +11,8 @@ use zablab_sim::world::{Command, Outcome, Step};
 use zablab_store::base::ServerId;
 use zablab_view::stage::{StageLayout, Story, default_storage_server, is_about_storage};
 
-use super::{Origin, Run, script_head};
+use super::{Origin, Run};
+use crate::base::script_head;
 use crate::content::lesson::Lesson;
 use crate::content::lesson::drawn::Detail;
 

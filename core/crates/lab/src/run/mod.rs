@@ -25,7 +25,6 @@ mod own_actions;
 pub(crate) mod places;
 mod recoveries;
 mod replies;
-pub(crate) mod script_head;
 mod script_run;
 mod stops;
 mod trace;

@@ -1,6 +1,7 @@
 //! The script of a Markdown lesson, in which each line is stored with its line number in the Markdown file.
 
 use super::problem::Problems;
+pub(crate) use crate::base::script_head::verb_of;
 use zablab_script::scenario::{Program, ScriptError, parse};
 use zablab_store::base::Order;
 
@@ -83,12 +84,6 @@ impl LessonScript {
         }
         None
     }
-}
-
-/// The first word of a line in lower case, unless the line is blank or a comment.
-pub(crate) fn verb_of(line: &str) -> Option<String> {
-    let word = line.split('#').next()?.split_whitespace().next();
-    word.map(str::to_ascii_lowercase)
 }
 
 /// Returns `NAME` if the line is `beat NAME`, which marks where a chapter pauses.

@@ -224,6 +224,11 @@ impl Args {
             .ok_or_else(|| self.missing(Text::same(format!("{key}=..."))))
     }
 
+    /// The keys that the parser has asked for.
+    pub(super) fn into_asked(self) -> Vec<&'static str> {
+        self.asked
+    }
+
     /// Fails if any argument is left over.
     pub fn finish(mut self) -> Result<(), ScriptError> {
         if let Some((key, _, at, _)) = self.pairs.first() {

@@ -19,6 +19,7 @@ mod recipe;
 mod setup;
 mod suggest;
 pub mod value;
+mod vary;
 mod vault;
 mod zkcli;
 mod znodes;
@@ -42,6 +43,7 @@ pub use self::fact::{CLIENT_FACTS, FACTS};
 pub(crate) use self::outside::is_printable;
 pub use self::value::parse_zxid;
 pub(crate) use self::value::print_date;
+pub use self::vary::{parse_with, variable_keys};
 
 /// Largest script, in bytes.
 pub const SCRIPT_BYTES_MAX: usize = 64 * 1024;

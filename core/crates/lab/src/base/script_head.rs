@@ -2,11 +2,15 @@
 
 use zablab_view::stage::StageLayout;
 
-use crate::content::lesson::script::verb_of;
+/// The first word of a line in lower case, unless the line is blank or a comment.
+pub(crate) fn verb_of(line: &str) -> Option<String> {
+    let word = line.split('#').next()?.split_whitespace().next();
+    word.map(str::to_ascii_lowercase)
+}
 
 /// The values of the comments with this key, each with the index of its line.
-fn values<'a>(script: &'a str, key: &'static str) -> impl Iterator<Item = (usize, &'a str)> {
-    let lines = script.lines();
+pub(crate) fn values<'a>(script: &'a str, key: &'static str) -> impl Iterator<Item = (usize, &'a str)> {
+    let lines = script.trim_start_matches('\u{feff}').lines();
     let head = lines.take_while(|line| verb_of(line).is_none_or(|verb| verb == "zablab"));
     head.enumerate().filter_map(move |(index, line)| {
         let (name, value) = line.trim().strip_prefix('#')?.split_once([':', '：'])?;
