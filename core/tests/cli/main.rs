@@ -14,6 +14,7 @@ mod chinese;
 mod closed_pipe;
 mod datadirs;
 mod embed;
+mod experiment;
 mod explore;
 mod figure;
 mod layouts;

@@ -101,6 +101,7 @@ fn a_named_file_is_replaced_unless_it_is_an_input_a_hand_in_or_read_only() {
         // Each of these would fail in another way if it began to work.
         for (verb, rest) in [
             ("figure", "--at x"),
+            ("experiment", "--vary x"),
             ("explore", "--from x"),
             ("explore", "--program ./absent"),
         ] {

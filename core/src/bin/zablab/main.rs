@@ -28,6 +28,7 @@ mod boot;
 mod diff;
 mod embed;
 mod exactness;
+mod experiment;
 mod explore;
 mod export;
 mod figure;
@@ -77,6 +78,7 @@ fn carry_out(verb: CliVerb) -> Result<bool, CliError> {
         CliVerb::Replay(options) => replay::run(&options),
         CliVerb::Boot(options) => boot::run(&options),
         CliVerb::Explore(options) => explore::run(&options),
+        CliVerb::Experiment(options) => experiment::run(&options),
         CliVerb::Export(options) => export::run(&options),
         CliVerb::Figure(options) => figure::run(&options),
         CliVerb::Embed(options) => embed::run(&options),

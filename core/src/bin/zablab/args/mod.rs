@@ -4,6 +4,7 @@
 mod backup;
 mod disks;
 mod embed;
+mod experiment;
 mod explore;
 mod figure;
 mod lesson;
@@ -29,6 +30,7 @@ pub use self::backup::{
 };
 pub use self::disks::{BootOptions, DiffOptions, ExportOptions, InspectOptions, RecoverArgs};
 pub use self::embed::EmbedOptions;
+pub use self::experiment::ExperimentOptions;
 pub use self::explore::ExploreOptions;
 pub use self::figure::{FigureKind, FigureOptions};
 pub use self::lesson::{GradeOptions, LessonOptions, LessonVerb, RenderOptions};
@@ -60,6 +62,8 @@ pub enum CliVerb {
     Live(LiveOptions),
     /// Inject a fault at every moment of a script or your own program, and map the outcomes
     Explore(Box<ExploreOptions>),
+    /// Play a script with several values of one number, and count what each costs
+    Experiment(ExperimentOptions),
     /// Draw a moment, a sequence chart or an animation as SVG
     Figure(FigureOptions),
     /// Print a frame or a linked picture that shows a lesson or a script in your page
@@ -148,6 +152,7 @@ impl CliVerb {
     fn check(&self, matches: &ArgMatches) -> Result<(), &'static str> {
         match self {
             Self::Explore(options) => options.check(),
+            Self::Experiment(options) => options.check(),
             Self::Figure(options) => options.check(),
             Self::Embed(options) => options.check(),
             Self::Recover(options) => options.check(),

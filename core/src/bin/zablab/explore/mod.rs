@@ -2,7 +2,7 @@
 
 mod json;
 mod program;
-mod table;
+pub mod table;
 
 use std::path::Path;
 use std::sync::Arc;

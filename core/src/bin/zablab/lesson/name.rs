@@ -16,6 +16,7 @@ pub fn complete(verb: &mut CliVerb) {
         CliVerb::Run(options) => (vec![&mut options.path], true),
         CliVerb::Explore(options) => (options.path.iter_mut().collect(), true),
         CliVerb::Live(options) => (options.script.iter_mut().collect(), false),
+        CliVerb::Experiment(options) => (vec![&mut options.path], false),
         CliVerb::Export(options) => (vec![&mut options.path], false),
         CliVerb::Shrink(options) => (vec![&mut options.path], false),
         CliVerb::Figure(options) => (vec![&mut options.source], false),

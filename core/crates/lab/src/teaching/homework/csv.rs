@@ -63,7 +63,8 @@ fn shown(number: Option<impl ToString>) -> String {
     number.map(|it| it.to_string()).unwrap_or_default()
 }
 
-fn line<'a>(cells: impl Iterator<Item = &'a str>) -> String {
+/// One line of a CSV file.
+pub fn line<'a>(cells: impl Iterator<Item = &'a str>) -> String {
     cells.map(cell).collect::<Vec<_>>().join(",") + "\r\n"
 }
 
