@@ -7,14 +7,17 @@
 //!
 //! Each line of the file describes one run: its name, its number of steps, its digest, and the properties that it
 //! violates. The runs are all scripts of the project, and random scripts, both with faults that ZooKeeper must survive
-//! and with arbitrary faults.
+//! and with arbitrary faults. The line of a lesson's experiment has a hash of the numbers of all its runs.
 
 use std::fmt::Write;
 use std::sync::Arc;
 
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::{wasm_bindgen_test as test, wasm_bindgen_test_configure};
+use zablab_core::base::Mix;
 use zablab_core::history::{Keep, Timeline};
+use zablab_core::lab::experiment::Sweep;
+use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::{Options, Progress, Runner, parse};
 use zablab_tests::compiled;
@@ -35,6 +38,11 @@ fn every_script_has_the_same_digest_everywhere() {
 #[test]
 fn random_scenarios_have_the_same_digest_everywhere() {
     compare("seed ", &seeds());
+}
+
+#[test]
+fn experiments_have_the_same_numbers_everywhere() {
+    compare("experiment ", &experiments());
 }
 
 /// Seeking to earlier steps of a recorded run must reproduce the same states.
@@ -86,6 +94,25 @@ fn seeds() -> String {
     lines
 }
 
+fn experiments() -> String {
+    let mut lines = String::new();
+    for scenario in SCENARIOS.iter() {
+        for block in scenario.lesson().experiments() {
+            let sweep = Sweep::finished(block.experiment().expect("it is valid"));
+            let runs = sweep.results().runs.iter().flatten();
+            let numbers = runs.flat_map(|run| &run.values);
+            let bits = numbers.map(|it| it.map_or(u64::MAX, f64::to_bits));
+            let (steps, digest) = (sweep.steps(), bits.fold(Mix::new(), Mix::add).value());
+            lines += &format!(
+                "experiment {}: {steps} steps, {digest:#018x}\n",
+                scenario.id
+            );
+        }
+    }
+    assert!(!lines.is_empty(), "some lessons have an experiment");
+    lines
+}
+
 fn add(lines: &mut String, name: &str, runner: &Runner) {
     let timeline = runner.timeline();
     let (steps, digest) = (timeline.len(), timeline.world().digest());
@@ -100,7 +127,7 @@ fn add(lines: &mut String, name: &str, runner: &Runner) {
 fn compare(kind: &str, found: &str) {
     #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("ZABLAB_ACCEPT").is_some() {
-        accept::write(&scripts(), &seeds());
+        accept::write(&[scripts(), seeds(), experiments()].concat());
         return;
     }
     let expected: Vec<&str> = DIGESTS.lines().filter(|l| l.starts_with(kind)).collect();
@@ -124,8 +151,8 @@ mod accept {
     use std::path::Path;
 
     /// Rewrites all of `digests.txt` at once, so that the order in which the tests run does not matter.
-    pub(super) fn write(scripts: &str, seeds: &str) {
+    pub(super) fn write(all: &str) {
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("digests.txt");
-        std::fs::write(&file, format!("{scripts}{seeds}")).expect("the file can be written");
+        std::fs::write(&file, all).expect("the file can be written");
     }
 }

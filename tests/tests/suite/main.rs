@@ -3,6 +3,7 @@
 
 mod attributes;
 mod exercises;
+mod experiments;
 mod links;
 mod protocol;
 mod script;
