@@ -216,7 +216,8 @@ fn questions(lesson: Lesson) -> Vec<Question> {
         &"123456789"[..config.ensemble.voters.len()]
     );
     let homework = Homework::from_fragment(&fragment, &Arc::new(lesson)).and_then(Result::ok);
-    homework.expect("the variant fits").questions().to_vec()
+    let homework = homework.expect("the variant fits");
+    homework.questions().into_iter().cloned().collect()
 }
 
 /// An answer may be reworded, but it may not move, and the same one must be right.

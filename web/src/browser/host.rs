@@ -314,6 +314,7 @@ impl Reported {
             .is_authors(lab, story_view)
             .then(|| lab.anchor().to_string());
         let given = story_view.answer.as_ref().zip(story_view.question.as_ref());
+        let given = given.filter(|(_, question)| question.is_graded);
         let answered = given.map(|((_, choice), question)| (question.at.clone(), choice.right));
         let ended = self.ended || lab.is_at_end(story_view) && anchor.is_some();
         let at = anchor.unwrap_or_else(|| self.at.clone());

@@ -138,14 +138,14 @@ pub(super) fn Table(props: &Props) -> Html {
 }
 
 fn is_shuffled(homework: &Homework) -> bool {
-    let mut questions = homework.questions().iter();
+    let mut questions = homework.questions().into_iter();
     questions.any(|it| !homework.lesson().answer_order(it).is_sorted())
 }
 
 fn head(lang: Lang, homework: &Homework, has_participants: bool) -> Html {
     let has_task = homework.lesson().task().is_some();
     let column = |word: Word| html! { <th scope="col">{ word.get(lang) }</th> };
-    let questions = homework.questions().iter().enumerate();
+    let questions = homework.questions().into_iter().enumerate();
     html! {
         <tr>
             { column(Word::Name) }
@@ -247,7 +247,7 @@ fn class_results(lang: Lang, rows: &[GradeRow], homework: &Homework) -> Html {
     };
     let questions = homework
         .questions()
-        .iter()
+        .into_iter()
         .enumerate()
         .map(|(at, question)| {
             let name = format!(

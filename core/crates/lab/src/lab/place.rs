@@ -17,6 +17,8 @@ impl Lab {
         u8::from(has_left)
             + match self.activity() {
                 Activity::MapRun(_) if self.map_behind().is_some_and(|map| !map.is_chapters) => 2,
+                // A script's experiment has nothing below it to return to.
+                Activity::Map(_) if self.experiment().is_some() => 0,
                 Activity::Map(_) | Activity::MapRun(_) => 1,
                 _ => 0,
             }
@@ -90,13 +92,14 @@ impl Lab {
         self.dispatch(Action::Go(format!("beat:{wanted}")));
     }
 
-    pub(crate) fn has_postponed_questions(&self) -> bool {
-        !self.player.reader.postponed().is_empty()
+    /// The chapters whose questions a lecturer has jumped over.
+    pub(crate) fn postponed_questions(&self) -> &[String] {
+        self.player.reader.postponed()
     }
 
     /// At a chapter, opens the postponed questions that are no longer behind the reader.
     pub(super) fn ask_postponed(&mut self) {
-        if self.has_postponed_questions()
+        if !self.postponed_questions().is_empty()
             && !self.is_playing()
             && self.activity() == Activity::Lesson
             && self.player.place().chapters().next().is_some()
@@ -156,6 +159,11 @@ impl Lab {
         // The animations prepared so far may extend past those questions.
         self.player.forget_stage();
         let mut given = self.player.reader.progress().given.clone();
+        // A prediction is in no record, so it is asked again with the questions before it.
+        let predictions = self.player.reader.questions().filter(|it| !it.is_graded);
+        for prediction in predictions.filter(|it| names[first..].contains(&it.at)) {
+            given.remove(&prediction.at);
+        }
         given.retain(|chapter, _| !chapters.contains(&chapter.as_str()));
         self.change_answers(given);
         true

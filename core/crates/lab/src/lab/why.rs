@@ -74,10 +74,12 @@ impl Lab {
         self.settle();
     }
 
-    /// Whether a question of the lesson has no answer yet. An explanation could give it away.
+    /// Whether a graded question of the lesson has no answer yet. An explanation could give it away.
     pub fn has_unanswered_question(&self) -> bool {
         let reader = &self.player.reader;
-        reader.questions().any(|it| reader.given(it).is_none())
+        reader
+            .graded_questions()
+            .any(|it| reader.given(it).is_none())
     }
 
     /// Lets the Details of a server or client begin with what it waits for. They do not know

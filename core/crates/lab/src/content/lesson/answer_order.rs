@@ -13,10 +13,12 @@ impl Lesson {
             return order;
         };
         // No text counts, so that rewording keeps the letters of a printed copy. Nor do the digits
-        // of the id, which may be those of a server that homework renumbers.
-        let number = guide.questions.iter().position(|it| it.at == question.at);
+        // of the id, which may be those of a server that homework renumbers. Nor does a chapter
+        // with a prediction, which a lesson may gain after homework was handed out.
+        let number = guide.graded_questions().position(|it| it.at == question.at);
+        let predictions = guide.questions.len() - guide.graded_questions().count();
         let mut mix = Mix::new()
-            .add(self.chapters.len() as u64)
+            .add((self.chapters.len() - predictions) as u64)
             .add(number.unwrap_or(0) as u64);
         for letter in question.at.bytes().filter(u8::is_ascii_alphabetic) {
             mix = mix.add(letter.into());

@@ -82,6 +82,9 @@ pub struct Question {
     pub joins: Vec<String>,
     /// The label of that bracket.
     pub joined: Text,
+    /// Whether the answer counts in scores, records and homework. The prediction of an experiment
+    /// does not, so a lesson can gain one without changing the work that students have stored.
+    pub is_graded: bool,
 }
 
 /// An answer that can be given.
@@ -96,6 +99,10 @@ pub struct Choice {
 }
 
 impl Guide {
+    pub(crate) fn graded_questions(&self) -> impl Iterator<Item = &Question> {
+        self.questions.iter().filter(|it| it.is_graded)
+    }
+
     /// What the lesson calls each client that it names, by the client's name in the script.
     pub(crate) fn client_names(&self) -> Vec<(String, Text)> {
         let called = |(id, name): &(String, Text)| match name.is_empty() {

@@ -145,7 +145,8 @@ fn question_flaws(lesson: &Lesson, question: &Question) -> Vec<String> {
         wrong.push("every answer needs a reply".to_owned());
     }
     let mut claims = lesson.source.claims.iter();
-    if !claims.any(|it| it.is_right && it.asked_at == question.at) {
+    // An `expect` line cannot speak of many runs, so a test compares a prediction with its sweep.
+    if question.is_graded && !claims.any(|it| it.is_right && it.asked_at == question.at) {
         wrong.push("the right answer needs an `expect` span that proves it".to_owned());
     }
     wrong

@@ -148,6 +148,10 @@ impl ReaderState {
         self.guide.iter().flat_map(|it| &it.questions)
     }
 
+    pub(crate) fn graded_questions(&self) -> impl Iterator<Item = &Question> {
+        self.guide.iter().flat_map(Guide::graded_questions)
+    }
+
     pub(crate) fn given(&self, question: &Question) -> Option<Given> {
         self.progress.given.get(&question.at).copied()
     }
@@ -187,9 +191,9 @@ impl ReaderState {
         self.left_at = None;
     }
 
-    /// Returns the chapter of each answered or skipped question, with whether the answer was right, or `None` if it was skipped.
+    /// Returns the chapter of each closed graded question, with whether the answer was right, or `None` if it was skipped.
     pub(crate) fn results(&self) -> Vec<(&str, Option<bool>)> {
-        let results = self.questions().filter_map(|question| {
+        let results = self.graded_questions().filter_map(|question| {
             let right = match self.given(question)? {
                 Given::Answer(at) => Some(question.answers.get(at)?.right),
                 Given::Skipped if self.postponed.contains(&question.at) => return None,

@@ -88,7 +88,7 @@ pub struct StoryView {
     pub hints: Vec<Text>,
     /// Whether the reader can send the client write that the lesson tracks: they are free to experiment and have not sent it yet.
     pub sends: bool,
-    /// How many questions the lesson asks.
+    /// How many graded questions the lesson asks.
     pub questions: usize,
     /// The question to show at the current chapter.
     pub question: Option<Question>,
@@ -274,7 +274,7 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
             .unwrap_or_default(),
         lesson: lesson.is_some(),
         sends: own && can_send(player),
-        questions: guide.map_or(0, |lesson| lesson.questions.len()),
+        questions: player.reader.graded_questions().count(),
         question: asked.cloned(),
         answer,
         turn: guide

@@ -66,7 +66,7 @@ pub struct UnitEntry {
 
 impl UnitEntry {
     pub(crate) fn questions(&self) -> impl Iterator<Item = &Question> {
-        self.lesson.guide.iter().flat_map(|it| &it.questions)
+        self.lesson.graded_questions()
     }
 }
 

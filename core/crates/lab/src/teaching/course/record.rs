@@ -131,8 +131,9 @@ impl UnitRecord {
                 self.answer(part, index, counted);
             }
         }
-        self.0[part].is_finished |=
-            lab.story_view().is_at_last_chapter() && !lab.has_postponed_questions();
+        let postponed = lab.postponed_questions();
+        let has_postponed = (course.parts[part].questions()).any(|it| postponed.contains(&it.at));
+        self.0[part].is_finished |= lab.story_view().is_at_last_chapter() && !has_postponed;
         self.0[part] != before
     }
 

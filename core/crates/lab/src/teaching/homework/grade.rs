@@ -10,7 +10,7 @@ use zablab_store::base::{Order, Text};
 use super::hand_in::sign;
 use super::student::one_line;
 use super::uploader::Uploader;
-use super::{HandIn, Homework, questions};
+use super::{HandIn, Homework};
 use crate::content::lesson::Lesson;
 use crate::content::task::{Attempt, Judge};
 use crate::{Action, Given, Lab};
@@ -91,12 +91,7 @@ impl AttemptReplay {
     /// Returns a new lab that shows the end of the student's actions.
     pub fn lab(&self) -> Option<Lab> {
         let mut lab = Lab::open_lesson(Arc::clone(&self.lesson)).ok()?;
-        lab.skip_questions(
-            questions(&self.lesson)
-                .iter()
-                .map(|it| it.at.clone())
-                .collect(),
-        );
+        lab.skip_questions(self.lesson.chapters.keys().cloned().collect());
         lab.dispatch(Action::ReplayAttempt(self.attempt.clone()));
         Some(lab)
     }
@@ -266,7 +261,7 @@ impl Gradebook {
                 "练习题来自较早的版本"
             ));
         }
-        let right = homework.questions().iter();
+        let right = homework.lesson().graded_questions();
         let right = right.map(|it| it.answers.iter().position(|it| it.right));
         row.answers = marks(right, &hand_in.answers);
         let cases = (homework.practice).cases(&hand_in.student, hand_in.practice_version);

@@ -18,7 +18,7 @@ use zablab_script::scenario::print;
 use zablab_store::base::Order;
 
 use super::student::{hash, one_line};
-use super::{HandIn, Homework, questions};
+use super::{HandIn, Homework};
 use crate::content::lesson::script::beat_of;
 use crate::content::lesson::{FileImages, FrontMatter, Lesson, LessonFiles, with_plain_spelling};
 
@@ -123,7 +123,7 @@ impl Lesson {
 
     /// See [`Homework::version`].
     pub(crate) fn version(&self) -> u32 {
-        let answers = questions(self).iter().flat_map(|it| &it.answers);
+        let answers = self.graded_questions().flat_map(|it| &it.answers);
         let marks = answers.map(|it| if it.right { "x" } else { "" });
         hash(command_words(self.script()).chain(marks)) as u32
     }
@@ -178,7 +178,7 @@ impl Homework {
     /// A hash of each question with its options. Another version keeps the answers to the
     /// questions that have stayed the same.
     pub(crate) fn question_marks(&self) -> Vec<String> {
-        let marks = self.questions().iter().map(|question| {
+        let marks = self.lesson.graded_questions().map(|question| {
             let options = question.answers.iter();
             let words = options.flat_map(|it| [&*it.text.en, if it.right { "x" } else { "" }]);
             format!("{:08x}", hash(words.chain([&*question.stem.en])) as u32)

@@ -28,6 +28,7 @@ use crate::content::lesson::comments::without_comments;
 use crate::content::lesson::guide::Question;
 use crate::content::lesson::{Lesson, LessonFiles};
 use crate::share::share_link::value;
+pub use csv::line as csv_line;
 pub use grade::{AttemptReplay, GradeRow, Gradebook, QuestionResult, TaskResult};
 pub use hand_in::{HAND_IN_BYTES_MAX, HandIn};
 use practice::PracticeSetting;
@@ -52,7 +53,7 @@ impl Homework {
     /// Whether the lesson has anything to grade: a question, a task with a goal, or a `practice` setting.
     pub fn can_be_made_of(lesson: &Lesson) -> bool {
         lesson.task().is_some()
-            || !questions(lesson).is_empty()
+            || lesson.graded_questions().next().is_some()
             || PracticeSetting::is_asked(lesson)
     }
 
@@ -113,9 +114,9 @@ impl Homework {
         &self.lesson
     }
 
-    /// The questions of the lesson, not counting practice questions.
-    pub fn questions(&self) -> &[Question] {
-        questions(&self.lesson)
+    /// The graded questions of the lesson, not counting practice questions.
+    pub fn questions(&self) -> Vec<&Question> {
+        self.lesson.graded_questions().collect()
     }
 
     /// How many practice questions each student gets.
@@ -143,10 +144,6 @@ impl Homework {
     fn lesson_in(&self, variant: usize) -> Result<Arc<Lesson>, Text> {
         search::lesson_in(&self.lesson, &self.variants[variant]).map(Arc::new)
     }
-}
-
-fn questions(lesson: &Lesson) -> &[Question] {
-    lesson.guide.as_ref().map_or(&[], |it| &it.questions)
 }
 
 /// Parses a lesson's files after they were rewritten for homework. If that fails, only the first error is returned.

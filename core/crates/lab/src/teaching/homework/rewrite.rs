@@ -157,6 +157,8 @@ impl Rewriter<'_> {
                     None => line.to_owned(),
                 }
             }
+            // An experiment has servers of its own.
+            ("experiment", _) => line.to_owned(),
             ("write", "client" | "path" | "data") | ("map", "write" | "compare") => line.to_owned(),
             _ => self.prose(line),
         }

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use zablab_store::base::{Gather, Text};
 
-use super::{HandIn, Homework, PracticeSetting, Student, Variant, questions};
+use super::{HandIn, Homework, PracticeSetting, Student, Variant};
 use crate::content::lesson::Lesson;
+use crate::content::lesson::script::beat_of;
 use crate::content::task::{Attempt, Judge};
 use crate::{Action, Given, Lab};
 
@@ -174,7 +175,7 @@ impl Assignment {
             0 => &self.hand_in.answers[..],
             _ => &self.hand_in.practice[part - 1..part],
         };
-        let chapters = questions(&self.parts[part]).iter().map(|it| it.at.as_str());
+        let chapters = self.parts[part].graded_questions().map(|it| it.at.as_str());
         chapters.zip(answers.iter().copied())
     }
 
@@ -266,9 +267,15 @@ impl Assignment {
         let attempt = Attempt::parse(&self.hand_in.actions).ok();
         let attempt = attempt.filter(|it| !it.is_empty() && !self.has_outdated_solution());
         match attempt.filter(|_| part == 0 && chapter.is_none()) {
-            Some(attempt) => finish(lab, Action::ReplayAttempt(attempt)),
+            Some(attempt) => {
+                lab.skip_questions(predictions_before(lesson, None));
+                finish(lab, Action::ReplayAttempt(attempt));
+            }
             None => match chapter.map(str::to_owned).or(last) {
-                Some(chapter) => finish(lab, Action::SeekBeat(chapter)),
+                Some(chapter) => {
+                    lab.skip_questions(predictions_before(lesson, Some(&chapter)));
+                    finish(lab, Action::SeekBeat(chapter));
+                }
                 None => lab.show_again(),
             },
         }
@@ -278,7 +285,7 @@ impl Assignment {
     /// the first answer to each question, and the solution with the fewest faults.
     pub fn after(&self, lab: &Lab) -> Option<Self> {
         let (part, mut work) = (self.part_in(lab)?, self.clone());
-        for question in questions(&self.parts[part]) {
+        for question in self.parts[part].graded_questions() {
             if let Some(given) = lab.given(question) {
                 work.answer(part, &question.at, given);
             }
@@ -288,4 +295,14 @@ impl Assignment {
         }
         (work.hand_in != self.hand_in).then_some(work)
     }
+}
+
+/// The chapters with an ungraded question before this one, or else all of them. A hand-in has no
+/// answers to those, and an open one would bar the way to where the student left off.
+fn predictions_before(lesson: &Lesson, chapter: Option<&str>) -> Vec<String> {
+    let questions = lesson.guide.iter().flat_map(|it| &it.questions);
+    let chapters = lesson.script().lines().filter_map(beat_of);
+    let before = chapters.take_while(|id| Some(*id) != chapter);
+    let predicts = |id: &&str| questions.clone().any(|it| it.at == *id && !it.is_graded);
+    before.filter(predicts).map(str::to_owned).collect()
 }

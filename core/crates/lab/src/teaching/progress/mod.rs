@@ -230,12 +230,12 @@ impl Progress {
         )
     }
 
-    /// Each question of a lesson, with the index of its first answer.
+    /// Each graded question of a lesson, with the index of its first answer.
     fn questions<'a>(
         &self,
         lesson: &'a Lesson,
     ) -> impl Iterator<Item = (&'a Question, Option<usize>)> {
-        let questions = lesson.guide.iter().flat_map(|guide| &guide.questions);
+        let questions = lesson.graded_questions();
         questions.enumerate().map(|(index, question)| {
             let names = [&question.at, &format!("#{index}")];
             let is_its = |answer: &FirstAnswer| {

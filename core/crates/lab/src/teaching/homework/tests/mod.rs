@@ -47,7 +47,7 @@ fn begin(homework: &Homework, name: &str, kept: &str) -> Assignment {
 fn perfect(homework: &Homework, name: &str) -> HandIn {
     let work = begin(homework, name, "");
     let right = |lesson: &Arc<Lesson>| {
-        let all = questions(lesson).iter();
+        let all = lesson.graded_questions();
         all.map(|it| it.answers.iter().position(|it| it.right).map(Given::Answer))
             .collect::<Vec<_>>()
     };
