@@ -48,7 +48,11 @@ pub(super) fn sections(article: &Article, writer: &Writer, card: Option<&Card>) 
         is_numbered_by_author: are_numbered(&names),
         has_labels: card.is_some_and(|card| !card.is_listed()),
     };
-    let mut all: Vec<Element> = (0..chapters.len()).map(|at| sections.section(at)).collect();
+    let mut all = Vec::new();
+    for (at, chapter) in chapters.iter().enumerate() {
+        all.push(sections.section(at));
+        all.extend(findings(writer, chapter));
+    }
     let is_for_beginners = card.is_some_and(|card| card.group == Group::Start);
     let mut key = key(writer, sections.painters, is_for_beginners);
     // Only now are all marks known. Their key goes below the first picture.
@@ -94,7 +98,8 @@ impl Sections<'_> {
             more.extend((!asked.hint.is_empty()).then(|| writer.hint(&asked.hint)));
             more.extend(predicted_map(writer, chapter));
             let after = writer.prose(chapter.after.get(lang));
-            more.extend((!after.is_empty()).then(|| div("book-prose").children(after)));
+            let is_here = !after.is_empty() && chapter.plot.is_none();
+            more.extend(is_here.then(|| div("book-prose").children(after)));
         }
 
         let passage = writer.prose(chapter.passage.get(lang));
@@ -119,14 +124,11 @@ impl Sections<'_> {
         }
         let mut answers = previous
             .iter()
+            .filter(|previous| previous.plot.is_none())
             .flat_map(|previous| &previous.question)
             .flat_map(|asked| &asked.answers);
         if answers.any(|answer| answer.right) {
-            let note = lang.pick(
-                "Choose an answer, or just scroll on ↓",
-                "选一个答案，或继续往下读 ↓",
-            );
-            section = section.with("data-veil", note);
+            section = veiled(section, lang);
         }
         section
             .child(
@@ -192,6 +194,9 @@ impl Sections<'_> {
 
     fn figure(&mut self, chapter: &Chapter, previous: Option<&Chapter>) -> Option<Element> {
         let (writer, id) = (self.writer, &chapter.id);
+        if let Some(plot) = chapter.plot.as_ref().filter(|_| chapter.question.is_none()) {
+            return Some(plot.figure(writer, id));
+        }
         let lang = writer.lang;
         let mut figure = element("figure")
             .class("book-figure")
@@ -263,6 +268,30 @@ impl Sections<'_> {
             _ => chapters[at].button.get(lang),
         }
     }
+}
+
+/// Blurs what would give away the answer to the question above it.
+fn veiled(part: Element, lang: Lang) -> Element {
+    let note = lang.pick(
+        "Choose an answer, or just scroll on ↓",
+        "选一个答案，或继续往下读 ↓",
+    );
+    part.with("data-veil", note)
+}
+
+/// The plot that answers a chapter's prediction, beside what all replies have in common. It looks
+/// like a chapter, but is no `section`, because the reader's place is counted in those.
+fn findings(writer: &Writer, chapter: &Chapter) -> Option<Element> {
+    let (plot, question) = chapter.plot.as_ref().zip(chapter.question.as_ref())?;
+    let summary = element("p").children(writer.line(&question.head));
+    let text = div("book-prose")
+        .children((!question.head_is_answer).then_some(summary))
+        .children(writer.prose(chapter.explanation.get(writer.lang)))
+        .children(writer.prose(chapter.after.get(writer.lang)));
+    let findings = div("chapter chapter-findings")
+        .child(div("chapter-side").child(plot.figure(writer, &chapter.id)))
+        .child(div("chapter-main").child(text));
+    Some(veiled(findings, writer.lang))
 }
 
 /// Returns `None` in place of an empty box.

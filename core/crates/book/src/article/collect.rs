@@ -14,6 +14,7 @@ use zablab_view::{Lang, Text};
 
 use super::content::{Article, Blocks, Chapter, Exercise, Picture};
 use super::names::Names;
+use super::plot::LazyPlot;
 
 /// Nobody reads a longer list, and a script can have thousands of moves in one chapter.
 const MOVES_MAX: usize = 30;
@@ -148,7 +149,11 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
         }
         let mut map = chapter.map.clone();
         let predicted_map = map.take_if(|_| chapter.predicts_map);
-        let picture = if let Some(map) = map {
+        let block = chapter.experiment.as_ref();
+        let experiment = block.and_then(|block| block.experiment());
+        let picture = if experiment.is_some() {
+            None
+        } else if let Some(map) = map {
             Some(Picture::Map(Box::new(map)))
         } else {
             // A single move may only say that time passes.
@@ -193,6 +198,10 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
                 &chapter.shown,
             ]),
             predicted_map,
+            // A further question of the chapter does not repeat the plot.
+            plot: experiment
+                .filter(|_| block.is_some_and(|block| block.chapter == chapter.id))
+                .map(LazyPlot::new),
             moves: moves[earlier_moves..].to_vec(),
             earlier_moves,
             charted_moves,

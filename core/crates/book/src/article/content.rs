@@ -9,6 +9,7 @@ use zablab_view::figure::FigureMoment;
 use zablab_view::{Lang, Text};
 
 use super::names::Names;
+use super::plot::LazyPlot;
 
 /// What a lesson's run shows, in both languages. Collecting it takes longer than rendering it.
 #[derive(Default)]
@@ -66,6 +67,8 @@ pub(crate) struct Chapter {
     pub(crate) names: Names,
     /// The map that the question predicts. It is folded away like the replies.
     pub(crate) predicted_map: Option<HandoutMap>,
+    /// The experiment that takes the place of the picture. It follows the question, if there is one.
+    pub(crate) plot: Option<LazyPlot>,
     /// The last moves that lead here. Beside a question there are none, as they may hint at the
     /// answer.
     pub(crate) moves: Vec<FigureMoment>,

@@ -12,6 +12,7 @@ mod names;
 mod numbering;
 mod opening;
 pub(crate) mod outline;
+mod plot;
 mod question;
 pub(crate) mod stage;
 #[cfg(test)]

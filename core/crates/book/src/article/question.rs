@@ -19,6 +19,8 @@ pub(super) fn question(
         writer.word("p", "Predict", "猜一猜")
     };
     let has_replies = question.answers.iter().any(|answer| answer.right);
+    // The summary and the explanation of a prediction stand beside its plot.
+    let has_findings = chapter.plot.is_some();
     let answer = |(letter, index_in_file): (char, usize)| {
         let answer = &question.answers[index_in_file];
         let label = element(if has_replies { "summary" } else { "p" })
@@ -31,21 +33,29 @@ pub(super) fn question(
         if !has_replies {
             return div("book-answer").child(label);
         }
-        element("details")
+        let mut option = element("details")
             .class(if answer.right {
                 "book-answer is-right"
             } else {
                 "book-answer"
             })
-            .with("name", format!("answer-{}", question.at))
-            .with("data-option", index_in_file.to_string())
-            .child(label)
-            .child(reply(writer, question, answer).role(Role::Reply(Some(letter))))
+            .with("name", format!("answer-{}", question.at));
+        // The reader's record notes the options that have this attribute.
+        if question.is_graded {
+            option = option.with("data-option", index_in_file.to_string());
+        }
+        let reply = reply(writer, question, answer, has_findings);
+        option.children([label, reply.role(Role::Reply(Some(letter)))])
     };
     let text = |class, prose: &Prose, role| {
         let blocks = prose.get(writer.lang);
         (!blocks.is_empty()).then(|| div(class).role(role).children(writer.prose(blocks)))
     };
+    let explanation = text(
+        "book-explanation book-prose",
+        &chapter.explanation,
+        Role::Reply(None),
+    );
     let stem = element("h3").heading(question.stem.get(writer.lang), None);
     div("book-question")
         .role(Role::Question)
@@ -57,21 +67,17 @@ pub(super) fn question(
             Role::Context,
         ))
         .children(('A'..).zip(lesson.answer_order(question)).map(answer))
-        .children(text(
-            "book-explanation book-prose",
-            &chapter.explanation,
-            Role::Reply(None),
-        ))
+        .children(explanation.filter(|_| !has_findings))
 }
 
-fn reply(writer: &Writer, question: &Question, answer: &Choice) -> Element {
+fn reply(writer: &Writer, question: &Question, answer: &Choice, has_findings: bool) -> Element {
     let verdict = if answer.right {
         writer.word("b", "Right. ", "答对了。")
     } else {
         writer.word("b", "Not quite. ", "不对。")
     };
     let mut reply = div("book-reply book-prose").child(verdict);
-    if !question.head_is_answer {
+    if !question.head_is_answer && !has_findings {
         reply = reply
             .children(writer.line(&question.head))
             .child(writer.lang.pick(" ", ""));

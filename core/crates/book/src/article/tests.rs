@@ -482,3 +482,32 @@ fn every_lesson_of_a_course_states_its_problem_and_its_sources() {
         }
     }
 }
+
+#[test]
+fn a_plot_follows_its_prediction_and_counts_for_no_score() {
+    let chapter = "# T\n```zab\nuntil quiet\n```\n## Voters {#voters}\n```experiment\n\
+        # title: <x-title>\n# vary: servers=3,5\n# measure: messages\nensemble servers=3\n\
+        until quiet\nclient a server=1\nuntil quiet\nbeat start\na create /x\nuntil quiet\n```\nText.\n";
+    let question =
+        "### How many?\n```lesson\nsummary: SUMMARY\n```\n- [x] More\n- [ ] Fewer\n\nWHY\n";
+    let html = from_markdown(&format!("{chapter}{question}## End\nDone.\n"), Some(0));
+    let (asked, findings) = html.split_once("chapter-findings").expect("it has a plot");
+    assert!(asked.contains("is-right") && !asked.contains("data-option"));
+    for secret in [
+        "SUMMARY",
+        "WHY",
+        "at 3; 13 at 5",
+        "&lt;x-title&gt;",
+        "data-veil",
+    ] {
+        assert!(
+            findings.contains(secret) && !asked.contains(secret),
+            "{secret}"
+        );
+    }
+    assert_eq!(html.matches("data-veil").count(), 1);
+    assert!(findings.contains("Done.") && !html.contains("<x-"));
+
+    let unasked = from_markdown(chapter, None);
+    assert!(unasked.contains("at 3; 13 at 5") && !unasked.contains("data-veil"));
+}

@@ -14,7 +14,7 @@ use super::figure::Storyboard;
 use super::still::ChapterStill;
 use crate::content::lesson::guide::Question;
 use crate::content::lesson::task::Task;
-use crate::content::lesson::{Lesson, Prose};
+use crate::content::lesson::{ExperimentBlock, Lesson, Prose};
 use crate::explore::{MapView, OutcomeNames, figure};
 use crate::features::action::Action;
 use crate::features::console::ClientConsole;
@@ -68,6 +68,8 @@ pub struct HandoutChapter {
     pub map: Option<HandoutMap>,
     /// Whether the chapter's map would give away the answer to its question.
     pub predicts_map: bool,
+    /// The experiment that is printed in place of the stage. It has not been run.
+    pub experiment: Option<ExperimentBlock>,
 }
 
 /// A failure map whose runs have all been played.
@@ -96,6 +98,7 @@ impl HandoutChapter {
             consoles: board.lab.consoles(),
             map: None,
             predicts_map: false,
+            experiment: None,
         }
     }
 }
@@ -118,7 +121,7 @@ impl Handout {
         Some(Self::collect(Storyboard::of(&lab), answered))
     }
 
-    /// `answered` is the number of questions that the reader has answered or skipped, or `None` if answers are not scored.
+    /// `answered` is the number of graded questions that the reader has answered or skipped, or `None` if answers are not scored.
     fn collect(mut board: Storyboard, answered: Option<usize>) -> Self {
         let (mut handout, player) = (Self::default(), &mut board.lab.player);
         let main = player.run.branch().whole();
@@ -127,7 +130,7 @@ impl Handout {
             handout.chapters.push(HandoutChapter::at_present(&board));
             return handout;
         }
-        let open = answered.and_then(|count| player.reader.questions().nth(count));
+        let open = answered.and_then(|count| player.reader.graded_questions().nth(count));
         let open = open.map(|it| it.at.clone());
         player.jump(0);
         player.reader.forget_answers();
@@ -144,6 +147,7 @@ impl Handout {
             let map = lesson
                 .filter(|_| !(predicts_map && is_open))
                 .and_then(|lesson| map_of(lesson, &beat.name));
+            let experiment = lesson.and_then(|it| it.experiment_at(&beat.name).cloned());
             let since = previous
                 .replace(beat.at_step)
                 .filter(|step| *step < beat.at_step);
@@ -166,6 +170,7 @@ impl Handout {
                 consoles: board.lab.consoles(),
                 map,
                 predicts_map,
+                experiment,
             });
             if is_open {
                 handout.awaits_answer = true;
