@@ -9,7 +9,7 @@
 use crate::scenarios::{SCENARIOS, Scenario};
 
 /// The lessons from which samples are taken. They cover each course, and each kind of picture.
-pub const SAMPLE_LESSONS: [&str; 11] = [
+pub const SAMPLE_LESSONS: [&str; 12] = [
     // The first lesson, with the plainest picture.
     "leader-dies",
     // Ballots, and five servers.
@@ -27,6 +27,8 @@ pub const SAMPLE_LESSONS: [&str; 11] = [
     "lock-by-hand",
     // A list of files.
     "purge",
+    // An experiment.
+    "pipeline",
     // An observer.
     "happy-path",
     // A task without a lesson.

@@ -206,7 +206,8 @@ fn no_moment_passes_an_open_question_and_a_handout_has_every_chapter_without_an_
         let handout = Handout::of(&lab, false).chapters;
         assert_eq!(handout.len(), lab.story_view().chapters.len(), "{id}");
         let asked: Vec<_> = handout.iter().flat_map(|it| &it.question).collect();
-        assert_eq!(asked.len(), lab.story_view().questions, "{id}");
+        let graded = asked.iter().filter(|it| it.is_graded);
+        assert_eq!(graded.count(), lab.story_view().questions, "{id}");
         let chapter = lab
             .story_view()
             .chapters

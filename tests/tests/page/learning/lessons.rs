@@ -180,9 +180,10 @@ fn rounds_and_observers_are_completed_and_a_phone_shows_the_rounds(extent: Exten
         ) {
             let mut view = View::sized(390, 664).lang(lang);
             view.reduced_motion = true;
-            for query in extent.only(&[1], ["s=voters-and-observers", "s=election-rounds"]) {
+            let lessons = [("s=voters-and-observers", 4), ("s=election-rounds", 3)];
+            for (query, asked) in extent.only(&[1], lessons) {
                 let page = browser.switch(&site.page(), query, "", &view).await;
-                assert_eq!(play(&page).await, (3, Vec::new()), "{query} {lang}");
+                assert_eq!(play(&page).await, (asked, Vec::new()), "{query} {lang}");
             }
             let page = browser
                 .switch(&site.page(), "s=election-rounds", "at=beat:ignored", &view)

@@ -21,7 +21,7 @@ use super::stage_wires::attribute;
 const HOMEWORK: &str = include_str!("../../../../static/examples/homework.md");
 const CHINESE_HOMEWORK: &str = include_str!("../../../../static/examples/homework.zh-CN.md");
 
-/// Reads a lesson to its end. At each question, the scored handout must have exactly the chapters that were on the screen, and
+/// Reads a lesson to its end. At each graded question, the scored handout must have exactly the chapters that were on the screen, and
 /// no figure may show a later step.
 fn assert_paper_follows_screen(mut lab: Lab, name: &str) {
     let whole = Handout::of(&lab, false);
@@ -35,7 +35,12 @@ fn assert_paper_follows_screen(mut lab: Lab, name: &str) {
             (at + 1, &part.prose),
             "{name}"
         );
-        if lab.is_asking() {
+        if story.question.as_ref().is_some_and(|it| !it.is_graded) {
+            // A prediction counts for no score, so it holds back nothing.
+            assert_eq!(part.question, story.question, "{name}");
+            assert!(scored.chapters.len() > at + 1, "{name}");
+            lab.dispatch(Action::Give(Given::Answer(0)));
+        } else if lab.is_asking() {
             assert_eq!(part.question, story.question, "{name}");
             assert_eq!(scored.chapters.len(), at + 1, "{name}");
             assert!(scored.awaits_answer && scored.task.is_none() && scored.ending.is_none());

@@ -118,7 +118,10 @@ fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
         if !sandbox && !(4..=9).contains(&moments.len()) {
             wrong.push(format!("{id}: {} beats", moments.len()));
         }
-        let mut steps: Vec<u64> = moments.iter().map(|(_, _, frame)| frame.step).collect();
+        // An experiment has runs of its own.
+        let lesson = scenario.lesson();
+        let staged = (moments.iter()).filter(|(name, ..)| lesson.experiment_at(name).is_none());
+        let mut steps: Vec<u64> = staged.map(|(_, _, frame)| frame.step).collect();
         // Each chapter must be at a later step than the one before it. The last is exempt, because it may be a summary.
         steps.pop();
         if !steps.is_sorted_by(|a, b| a < b) {

@@ -126,7 +126,7 @@ impl LessonText {
                     self.add(&without_markdown(text), Source::Unquoted);
                 }
             }
-            "map" | "write" | "zab" => {}
+            "experiment" | "map" | "write" | "zab" => {}
             _ => self.add(line, Source::Code),
         }
     }
