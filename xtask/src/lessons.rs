@@ -47,7 +47,7 @@ fn files<'a>(lessons: &'a Lessons, questions: &[String; 2]) -> Vec<(&'a str, Str
     let whole = |id: &str| lessons.get(id).map(|it| entry(id, it)).unwrap_or_default();
     let heads = lessons
         .iter()
-        .map(|(id, it)| entry(id, &it.each_ref().map(|it| head(it))));
+        .map(|(id, texts)| entry(id, &index_entry(texts)));
     let all: String = lessons.keys().map(|id| whole(id)).collect();
     let mut files = vec![
         ("index", heads.collect()),
@@ -58,6 +58,22 @@ fn files<'a>(lessons: &'a Lessons, questions: &[String; 2]) -> Vec<(&'a str, Str
         files.push((id, whole(id) + &whole(corrected.unwrap_or_default().trim())));
     }
     files
+}
+
+/// What the index has of a lesson: its head, and for the sandbox's menu the heading and the block of its experiment.
+fn index_entry(texts: &[String; 2]) -> [String; 2] {
+    let mut entry = texts.each_ref().map(|text| head(text));
+    let [chapters, translated] = texts.each_ref().map(|text| text.split("\n## "));
+    for (chapter, translated) in chapters.zip(translated) {
+        if let Some((_, rest)) = chapter.split_once("\n```experiment\n")
+            && let Some((script, _)) = rest.split_once("```")
+        {
+            let heading = |chapter: &str| chapter.lines().take(1).collect::<String>();
+            entry[0] += &format!("## {}\n```experiment\n{script}```\n", heading(chapter));
+            entry[1] += &format!("## {}\n", heading(translated));
+        }
+    }
+    entry
 }
 
 /// The part of a lesson before its first chapter, with its code blocks cut down to the lines that the lesson list needs.
@@ -109,6 +125,20 @@ mod tests {
                 .expect("the questions come last")
                 .replace("corrected: b\n", "")
                 .replace("> [!ARTICLE]\n> Why\n## One\n", "")
+        );
+    }
+
+    #[test]
+    fn the_index_has_the_heading_and_the_block_of_an_experiment() {
+        let block = "```experiment\n# vary: servers=3,5\n```\n";
+        let lesson = format!("# A\n## One\n## Two {{#two}}\nText\n\n{block}### Q\n## Three\n");
+        let translation = "# 甲\n## 一\n## 二 {#two}\n正文\n## 三\n";
+        assert_eq!(
+            index_entry(&[lesson, translation.to_owned()]),
+            [
+                &format!("# A\n## Two {{#two}}\n{block}"),
+                "# 甲\n## 二 {#two}\n"
+            ]
         );
     }
 }

@@ -34,6 +34,7 @@ pub(crate) enum Icon {
     Flag,
     Bookmark,
     Compare,
+    Curve,
     More,
     Next,
     Plus,
@@ -94,6 +95,7 @@ impl Icon {
             Self::Flag => "M4 14V2.500M4 3H12L10 6l2 3H4",
             Self::Bookmark => "M5 2.500h6V14L8 11.300 5 14Z",
             Self::Compare => "M8 2V14M2.500 5H6M2.500 8H6M10 5h3.500M10 11h3.500",
+            Self::Curve => "M2.500 2.500v11h11M5 10.500 8 7l2 1.500L13.500 4",
             Self::Next => "M3 8H13M9 4l4 4-4 4",
             Self::Plus => "M8 3V13M3 8H13",
             Self::Again => {

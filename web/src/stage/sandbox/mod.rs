@@ -1,5 +1,6 @@
 //! The controls of the sandbox: its size, the form for writes, and the strip of confirmed writes.
 
+pub(crate) mod experiments;
 mod form;
 mod link;
 mod strip;
@@ -13,7 +14,7 @@ use crate::widgets::context::PageContext;
 
 pub(crate) use form::WriteForm;
 pub(crate) use link::WriteLink;
-pub(crate) use strip::strip;
+pub(crate) use strip::{Strip, counts};
 
 crate::base::words::words! {
     Servers: "Servers", "服务器";

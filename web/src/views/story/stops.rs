@@ -11,6 +11,7 @@ use super::own_actions;
 use super::story_words::Word;
 use super::{Controls, story_words as say};
 use crate::browser::focus::focus;
+use crate::stage::sandbox::experiments::submenu;
 use crate::widgets::context::{Layout, PageContext};
 use crate::widgets::icon::Icon;
 use crate::widgets::popover::Item;
@@ -50,13 +51,17 @@ pub(super) fn bar(context: &PageContext, controls: &Controls, has_switch: bool) 
             </Item>
         }
     };
-    let last = (!in_menu.is_empty()).then(|| in_menu.iter().map(item).collect());
+    let mut last = Vec::from_iter(in_menu.iter().map(item));
+    last.extend((is_in_menu && buttons.main == Button::WriteForm).then(|| submenu(context)));
+    let last = (!last.is_empty()).then(|| last.into_iter().collect());
     html! {
         <footer class="stopbar">
             if buttons.has_transport() && controls.lab.ask(Lab::stays_paused) && !is_other_run {
                 <span class="own">{ Word::Paused.get(lang) }</span>
             } else if is_other_run {
                 <span class="own">{ Word::OtherRun.get(lang) }</span>
+            } else if let Some(name) = controls.lab.ask(Lab::experiment_run_name) {
+                <span class="own">{ name.get(lang) }</span>
             } else if story.own {
                 <span class="own">
                     { Word::OwnRun.get(lang) }
@@ -98,6 +103,7 @@ fn origin(context: &PageContext, controls: &Controls) -> String {
         controls.activity,
         own_run.map_or(controls.story.number, |run| run.chapter),
     ) {
+        _ if controls.is_from_experiment() => String::new(),
         (Activity::MapRun(_), _) => Word::FromMap.get(context.lang).to_owned(),
         (_, chapter @ 1..) if controls.buttons.offers(Button::BackToLesson) => {
             say::from_chapter(context.lang, chapter)

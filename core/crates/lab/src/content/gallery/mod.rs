@@ -2,6 +2,7 @@
 //!
 //! Titles and summaries come from the lessons' Markdown. [`crate::search`] searches them.
 
+mod experiment;
 pub(crate) mod library;
 #[cfg(feature = "embedded")]
 pub mod scenarios;
@@ -10,6 +11,7 @@ use zablab_store::base::{Order, Text};
 
 use crate::content::lesson::FrontMatter;
 
+pub use self::experiment::ExperimentCard;
 pub use self::library::{Library, USUAL_SCENARIO};
 pub use crate::content::group::Group;
 
@@ -28,6 +30,7 @@ pub struct Card {
     pub minutes: u32,
     /// Says whether the scenario shows a bug of a ZooKeeper release, or the fix for one.
     pub badge: Badge,
+    pub experiment: Option<ExperimentCard>,
     has_write: bool,
     is_listed: bool,
     order: u32,
@@ -49,7 +52,7 @@ pub enum Badge {
 }
 
 impl Card {
-    /// Reads only the text before the first chapter, so that the page can list lessons which it has not fetched.
+    /// Reads only the text before the first chapter and the block of an experiment, so that the page can list lessons which it has not fetched.
     pub(crate) fn read(id: &str, texts: [&str; 2]) -> Self {
         let [head, translation] = texts.map(FrontMatter::read);
         let number = |key| head.setting(key).parse().ok();
@@ -66,6 +69,7 @@ impl Card {
             group: Group::named(&head.setting("group")).unwrap_or(Group::Sandbox),
             minutes: number("minutes").unwrap_or(1),
             badge,
+            experiment: ExperimentCard::find(texts),
             has_write: head.has_write(),
             is_listed: !matches!(
                 &*head.setting("listed").to_ascii_lowercase(),
