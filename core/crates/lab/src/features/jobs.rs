@@ -13,6 +13,7 @@ use crate::base::notice::{CurrentNotice, Notice, NoticeKind};
 use crate::base::work::{Work, WorkKind};
 use crate::content::gallery::Library;
 use crate::content::lesson::Lesson;
+use crate::experiment::Experiment;
 use crate::features::disks::import::Imports;
 use crate::features::what_if::WhatIfReplay;
 use crate::playing::controls::steps::GrowthJob;
@@ -212,6 +213,10 @@ impl LabJobs {
                 .status
                 .set_notice(Some(located(error_notice(&error)))),
             Slice::Done(mut branch, notice) => {
+                // Without its comments the script still runs, so their mistake is only a notice.
+                let source = branch.source.as_deref().filter(|_| lesson.is_none());
+                let mistake = source.and_then(|it| Experiment::read(it).err());
+                let notice = mistake.as_ref().map(error_notice).or(notice);
                 let view = link
                     .as_ref()
                     .and(branch.source.as_deref())

@@ -1,4 +1,4 @@
-//! What a reader can do with the failure map.
+//! What a reader can do with the failure map or an experiment.
 
 use zablab_store::base::ServerId;
 
@@ -18,6 +18,11 @@ pub enum MapAction {
     Close,
     /// Selects a cell by the keys of its row and of an event.
     Select(String, String),
+    /// Selects a value of an experiment, and perhaps one of its runs.
+    Choose {
+        value: usize,
+        run: Option<usize>,
+    },
     /// Turns the switch on or off.
     Compare(bool),
     /// Gives the switch other options of the `ensemble` line, and turns it on.
@@ -39,6 +44,6 @@ pub enum MapAction {
     Watch {
         watch: bool,
     },
-    /// Returns from that run to the map.
+    /// Returns from that run to the map or the experiment.
     Back,
 }

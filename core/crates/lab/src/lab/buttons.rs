@@ -228,7 +228,9 @@ impl Screen<'_> {
                 ),
                 (
                     Button::BackToLesson,
-                    has_left && main != Button::BackToLesson,
+                    has_left
+                        && main != Button::BackToLesson
+                        && self.lab.experiment_behind().is_none(),
                 ),
             ]),
             steps: those(&[
@@ -347,7 +349,7 @@ impl Screen<'_> {
             _ if story.is_first_screen() => Vec::new(),
             _ => those(&[
                 (Button::StepByStep, story.moves.of > 1),
-                (Button::WhatIf, self.lab.map().is_none()),
+                (Button::WhatIf, !self.lab.replaces_stage()),
             ]),
         }
     }

@@ -84,6 +84,7 @@ impl Lab {
             self.player.draft.client = None;
             self.player.clock.stays_paused = false;
             self.maps = Maps::default();
+            self.has_new_run = true;
             self.compared = ComparedBranches::default();
         }
         self.consoles.go_on(&mut self.player);
@@ -193,6 +194,7 @@ impl Lab {
     pub fn preview_block(&mut self, block: PreviewBlock) {
         match block {
             PreviewBlock::Map if self.map().is_some() => {}
+            PreviewBlock::Map if self.experiment().is_some() && !self.is_asking() => {}
             PreviewBlock::Map => self.dispatch(Action::Give(Given::Skipped)),
             PreviewBlock::Task => self.dispatch(Action::FreePlay),
         }

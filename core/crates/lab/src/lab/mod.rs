@@ -63,6 +63,8 @@ pub struct Lab {
     imports: Imports,
     drills: Drills,
     maps: Maps,
+    /// Set until [`Lab::take_new_experiment`] has looked at a run that was loaded.
+    has_new_run: bool,
     open_rule: OpenRule,
     run_file: Option<Box<RunFile>>,
 }
@@ -85,6 +87,7 @@ impl Lab {
             imports: Imports::default(),
             drills: Drills::default(),
             maps: Maps::default(),
+            has_new_run: false,
             open_rule: OpenRule::default(),
             run_file: None,
         })

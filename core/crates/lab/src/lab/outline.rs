@@ -16,7 +16,7 @@ const FRAGMENTS_MAX: usize = 200;
 
 impl Lab {
     pub fn phase_strip(&self) -> Option<PhaseStrip> {
-        self.map().is_none().then(|| outline::strip(&self.player))?
+        (!self.replaces_stage()).then(|| outline::strip(&self.player))?
     }
 
     pub fn episodes_so_far(&self) -> Vec<ListedEpisode> {

@@ -268,7 +268,7 @@ impl Lab {
         let mut own = story::own_run(&self.player)?;
         own.has_ended |= self.maps.is_watching(&self.player)
             && self.player.reader.consequence().is_some()
-            && !self.keeps_writing();
+            && (!self.keeps_writing() || self.maps.rests_at_end(&self.player));
         Some(own)
     }
 
@@ -291,15 +291,15 @@ impl Lab {
         self.player.place().is_asking()
     }
 
-    /// Returns the chapter of each answered or skipped question, with whether the answer was right, or `None` if it was skipped.
+    /// Returns the chapter of each closed graded question, with whether the answer was right, or `None` if it was skipped.
     pub fn results(&self) -> Vec<(&str, Option<bool>)> {
         self.player.reader.results()
     }
 
-    /// Returns the chapter of each answered question, with the index of the chosen answer.
+    /// Returns the chapter of each answered graded question, with the index of the chosen answer.
     pub fn chosen_answers(&self) -> Vec<(&str, usize)> {
         let reader = &self.player.reader;
-        let chosen = reader.questions().filter_map(|it| match reader.given(it)? {
+        let chosen = reader.graded_questions().filter_map(|it| match reader.given(it)? {
             Given::Answer(at) => Some((it.at.as_str(), at)),
             Given::Skipped => None,
         });

@@ -24,6 +24,8 @@ pub(crate) struct ScriptRun {
     script: Arc<str>,
     /// A notice to show when the script has finished, unless one of its `expect` claims has failed.
     note: Option<Box<Notice>>,
+    /// Whether a line that cannot be carried out just ends the run.
+    pub(crate) ends_at_failure: bool,
 }
 
 /// The result of running a script for a limited number of steps.
@@ -63,6 +65,7 @@ impl ScriptRun {
             index: BranchIndex::default(),
             script: script.into(),
             note: None,
+            ends_at_failure: false,
         }
     }
 
@@ -70,8 +73,8 @@ impl ScriptRun {
     pub(crate) fn advance(mut self, steps: u64) -> Slice {
         match self.runner.advance_with(steps, &mut self.index) {
             Progress::More => Slice::More(self),
-            Progress::Failed(error) => Slice::Failed(error),
-            Progress::Finished => {
+            Progress::Failed(error) if !self.ends_at_failure => Slice::Failed(error),
+            Progress::Failed(_) | Progress::Finished => {
                 let notice = self.failed_claim().or(self.note.map(|note| *note));
                 let timeline = self.runner.into_timeline();
                 self.index.close(&timeline);

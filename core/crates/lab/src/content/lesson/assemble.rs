@@ -108,6 +108,7 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
     });
     let mut article_warnings = assembly.dead_links((&outline, translation.as_ref()));
     article_warnings.extend(outline.misplaced_pictures());
+    article_warnings.extend(outline.doubts.all);
     let mut formula_lines = outline.formula_lines;
     translation
         .iter()
@@ -233,6 +234,9 @@ impl Assembly {
             }
             if let Some((line, _)) = task.0.map {
                 self.problems.warn(line, outline::misplaced_map());
+            }
+            if let Some((line, _)) = task.0.experiment {
+                (self.problems).warn(line, super::experiment_block::misplaced());
             }
             if at == 0
                 && chapters
@@ -405,8 +409,10 @@ impl Assembly {
             } else if section.map.is_some() {
                 self.keep_map_at(&id);
             }
+            self.add_experiment(pair, &id, at == 0);
             if let Some(question) = section.questions.get(at) {
-                self.add_question((question, pair.1.map(|it| &it.questions[at])), &id);
+                let question = (question, pair.1.map(|it| &it.questions[at]));
+                self.add_question(question, &id, section.experiment.is_none());
                 self.article
                     .questions
                     .extend(question_texts.next().map(|text| (id.clone(), text)));
@@ -415,7 +421,12 @@ impl Assembly {
         }
     }
 
-    fn add_question(&mut self, pair: WithTranslation<outline::QuestionOutline>, chapter: &str) {
+    fn add_question(
+        &mut self,
+        pair: WithTranslation<outline::QuestionOutline>,
+        chapter: &str,
+        is_graded: bool,
+    ) {
         let (question, count) = (pair.0, pair.0.answers.len());
         let right = question.answers.iter().filter(|it| it.is_right).count();
         if right != 1 {
@@ -480,6 +491,7 @@ impl Assembly {
             head: if summary.is_empty() { usual() } else { summary },
             joins: question.settings.list("bracket"),
             joined: self.text(pair, |it| it.settings.value("bracket-text")),
+            is_graded,
         });
     }
 

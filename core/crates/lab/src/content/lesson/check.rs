@@ -67,7 +67,7 @@ impl Lesson {
         &self.source.article_warnings
     }
 
-    /// The part of [`Self::check`] that plays the script, the maps and the task.
+    /// The part of [`Self::check`] that plays the script, the maps, the experiments and the task.
     pub(crate) fn check_with(&self, other_seeds: u64, steps: u64) -> Checked {
         let mut problems = Problems::default();
         problems.all.extend_from_slice(self.warnings());
@@ -75,6 +75,7 @@ impl Lesson {
         let script = check(&self.source, other_seeds, steps, &mut problems);
         let holds = script.holds
             && super::map_block::check(self, steps, &mut problems)
+            && super::experiment_block::check(self, steps, &mut problems)
             && super::task_block::check(self, &mut problems);
         Checked {
             problems: problems.sorted(),

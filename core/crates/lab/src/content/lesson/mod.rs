@@ -13,6 +13,7 @@ pub(crate) mod comments;
 mod dollars;
 pub(crate) mod drawn;
 pub(crate) mod events;
+mod experiment_block;
 mod file;
 #[cfg(feature = "embedded")]
 mod folder;
@@ -50,6 +51,7 @@ pub(crate) use self::settings::{RULE_PREFIX, layout_setting, letters};
 use crate::content::group::Group;
 pub use check::Checked;
 pub(crate) use check::OTHER_SEEDS;
+pub use experiment_block::ExperimentBlock;
 pub use file::{is_markdown, original_name, text_of, too_large, translation_names};
 #[cfg(feature = "embedded")]
 pub use folder::ConvertedFolder;
@@ -118,6 +120,7 @@ pub struct Lesson {
     pub(crate) consoles: Option<bool>,
     /// The failure maps by the ids of their chapters. A block with a mistake is `None`.
     maps: Vec<(String, Option<MapBlock>)>,
+    experiments: Vec<ExperimentBlock>,
     source: LessonSource,
 }
 
@@ -226,6 +229,10 @@ impl Lesson {
     /// The lesson's task, or `None` if it has no task with a goal.
     pub fn task(&self) -> Option<&Task> {
         self.task.as_deref()
+    }
+
+    pub(crate) fn graded_questions(&self) -> impl Iterator<Item = &guide::Question> {
+        self.guide.iter().flat_map(Guide::graded_questions)
     }
 
     /// The Markdown files that the lesson was parsed from.

@@ -2,6 +2,7 @@
 //! form.
 
 use super::comments::{EMPTY_COMMENT, public_text};
+use super::experiment_block;
 use super::images::{FileImages, images_too_large};
 use super::markdown::{self, AnswerItem, Block, FileContext, one_line, split_id, subheading};
 use super::passage::{self, ARTICLE, SOURCES};
@@ -27,6 +28,8 @@ pub(super) struct LessonOutline {
     pub(super) formula_lines: FormulaLines,
     /// The links that name no heading of this file, each with its line and its slug.
     pub(super) unknown_links: Vec<(u32, String)>,
+    /// The warnings that only the author gets.
+    pub(super) doubts: Problems,
 }
 
 /// A chapter or a task.
@@ -51,6 +54,8 @@ pub(super) struct Section {
     pub(super) writes: Vec<(u32, Settings)>,
     /// The line number and settings of the chapter's code block tagged `map`.
     pub(super) map: Option<(u32, Settings)>,
+    /// The line number and script of the chapter's code block tagged `experiment`.
+    pub(super) experiment: Option<(u32, String)>,
     /// The number of subheadings so far that are no questions.
     subheadings: usize,
     /// How many of them stand above the picture, which follows the text before any question.
@@ -224,7 +229,7 @@ impl LessonOutline {
                     write.read(&text, line, SettingScope::Write, problems);
                     self.top.writes.push((line, write));
                 }
-                ("map", None) if !is_top && section.map.is_none() => {
+                ("map", None) if !is_top && section.map.is_none() && section.experiment.is_none() => {
                     let (_, map) = section.map.insert((line, Settings::default()));
                     map.read(&text, line, SettingScope::Map, problems);
                 }
@@ -279,12 +284,26 @@ impl LessonOutline {
                     false => problems.warn(line, misplaced_passage()),
                 }
             }
-            Block::Prose(node) => section.add_prose(node),
+            Block::Prose(node) => match experiment_block::tagged(&node) {
+                Some(text) if !experiment_block::is_meant(text, problems.in_translation) => {
+                    experiment_block::warn_of_plain_script(line, text, &mut self.doubts);
+                    section.add_prose(node);
+                }
+                Some(text) if !is_top && section.has_room_for_experiment() => {
+                    section.experiment = Some((line, text.to_owned()));
+                }
+                Some(_) => problems.warn(line, experiment_block::misplaced()),
+                None => section.add_prose(node),
+            },
         }
     }
 }
 
 impl Section {
+    const fn has_room_for_experiment(&self) -> bool {
+        self.map.is_none() && self.experiment.is_none() && self.questions.is_empty()
+    }
+
     /// The player has no room between a question and its answers, so that text joins the chapter's.
     pub(super) fn played_prose(&self) -> Vec<Node> {
         let contexts = self.questions.iter().flat_map(|question| &question.context);

@@ -71,7 +71,7 @@ fn units(text: &str) -> u32 {
 pub(super) struct LessonLines {
     texts: Vec<String>,
     kinds: Vec<LineRole>,
-    /// The code blocks that the check reads besides the script: maps, the task and its solution.
+    /// The code blocks that the check reads besides the script: maps, experiments, the task and its solution.
     checked_blocks: Vec<Range<u32>>,
     maps: Vec<Range<u32>>,
     /// The first line of the first `task` block.
@@ -112,10 +112,13 @@ impl LessonLines {
                     let lines = first as u32 + 1..last as u32 + 2;
                     match words[..] {
                         ["task"] => task = task.or(Some(lines.start)),
-                        ["map"] => maps.push(lines.clone()),
+                        ["map" | "experiment"] => maps.push(lines.clone()),
                         _ => {}
                     }
-                    if matches!(words[..], ["map" | "task"] | ["zab", "solution"]) {
+                    if matches!(
+                        words[..],
+                        ["map" | "experiment" | "task"] | ["zab", "solution"]
+                    ) {
                         checked_blocks.push(lines);
                     }
                 }

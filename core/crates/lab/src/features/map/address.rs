@@ -2,15 +2,17 @@
 //!
 //! ```text
 //!   #map=write:0.1&cell=s1-s2-s3,reply-a&compare=force-sync=no&at=beat:copies
+//!   #map=chapter&cell=6,2&watch=on&at=beat:experiment
 //! ```
 
 use zablab_store::base::ClientId;
+use zablab_view::experiment::PlotState;
 use zablab_view::writes::WriteId;
 
 use crate::explore::{FaultKind, MapRequest, Subject};
 use crate::share::share_link::{decoded, encoded, value};
 
-/// The value of `map` for the map that a chapter has anyway.
+/// The value of `map` for the map or the experiment that is shown anyway.
 pub const CHAPTERS_MAP: &str = "chapter";
 
 pub(super) struct MapAddress {
@@ -24,6 +26,25 @@ pub(super) struct MapAddress {
 }
 
 impl MapAddress {
+    /// Names a run of an experiment by the numbers of its value and of the run, counted from 1.
+    pub(super) fn of_run(state: PlotState) -> Self {
+        Self {
+            is_chapters: true,
+            request: MapRequest::default(),
+            cell: Some(((state.value + 1).to_string(), (state.run + 1).to_string())),
+            compare: None,
+            repeats: false,
+            watches: true,
+        }
+    }
+
+    /// The indices of the value and the run of an experiment.
+    pub(super) fn run(&self) -> Option<(usize, usize)> {
+        let index = |number: &str| number.parse::<usize>().ok()?.checked_sub(1);
+        let (value, run) = self.cell.as_ref()?;
+        index(value).zip(index(run))
+    }
+
     pub(super) fn read(fragment: &str) -> Option<Self> {
         let of = |key| Some(decoded(value(fragment, key)?)?.trim().to_owned());
         let map = of("map")?;
