@@ -101,7 +101,9 @@
     const added = text => ({ text, block, number: 1 });
     const title = added(`# title: ${block.title}`);
     if (run.length === 1) return [title, ...linesOf(block)];
-    const commandsOf = part => linesOf(part).filter(({ text }) => !HEADER.test(text));
+    // These comments count only at the top of a script, and only for their own block.
+    const isExperiment = ({ text }) => /^\s*#\s*(vary|measure)\s*[:：]/i.test(text);
+    const commandsOf = part => linesOf(part).filter(it => !HEADER.test(it.text) && !isExperiment(it));
     const [earlier, own] = [run.slice(0, -1).flatMap(commandsOf), commandsOf(block)];
     // A beat at the block's top would be a second chapter at the same moment.
     const top = own.find(({ text }) => isCommand(text));
@@ -109,6 +111,7 @@
     const layouts = run.toReversed().flatMap(part => part.layouts);
     return [
       title,
+      ...linesOf(block).slice(0, top?.number).filter(isExperiment),
       ...layouts.map(text => added(`# layout: ${text}`)),
       ...earlier.filter(line => !isBeat(line) && !isExpectation(line)),
       added('beat start'),

@@ -253,12 +253,19 @@ impl App {
         message.is_some_and(|message| self.dispatch(link, message))
     }
 
-    /// Handles the Escape key: leaves a map or lecture mode, or else closes one open item, such as a notice. If nothing is open,
+    /// Handles the Escape key: leaves a map, a run of an experiment or lecture mode, or else closes one open item, such as a notice. If nothing is open,
     /// removes the keyboard focus. Returns true if the page must be rendered again.
     fn on_escape(&mut self) -> bool {
-        if matches!(self.session.lab.borrow().activity(), Activity::Map(_)) {
+        let lab = self.session.lab.borrow();
+        let leaving = match lab.activity() {
+            Activity::Map(_) if lab.experiment().is_none() => Some(MapAction::Close),
+            Activity::MapRun(_) if lab.experiment_behind().is_some() => Some(MapAction::Back),
+            _ => None,
+        };
+        drop(lab);
+        if let Some(action) = leaving {
             self.tell_history(Event::Pressed);
-            self.act(Action::Map(MapAction::Close));
+            self.act(Action::Map(action));
             return true;
         }
         let has_notice =

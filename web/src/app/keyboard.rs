@@ -133,6 +133,11 @@ pub(super) fn message(shortcut: Shortcut, event: &KeyboardEvent, lab: &Lab, ui: 
 fn is_past_an_end(shortcut: Shortcut, lab: &Lab) -> bool {
     let story = lab.story_view();
     match shortcut {
+        Shortcut::Story(StoryRequest::Next | StoryRequest::Back | StoryRequest::Previous)
+            if lab.experiment().is_some_and(|it| !it.is_chapters) =>
+        {
+            true
+        }
         Shortcut::Story(StoryRequest::Next) => {
             !story.own
                 && !story.has_open_question()
@@ -248,6 +253,11 @@ fn drives_lecture(event: &KeyboardEvent) -> bool {
                 " " | "." | "k" | "K" | "ArrowLeft" | "ArrowRight" | "End" | "PageUp" | "PageDown"
             );
             is_named && field.value().is_empty() && !is_composing(event)
+        }
+        // A clicker may send arrows. They pass through an experiment's values, and then go on.
+        Some(slider) if target.matches("[data-kind=experiment]") == Ok(true) => {
+            key == "ArrowRight" && slider.value() == slider.max()
+                || key == "ArrowLeft" && slider.value() == "0"
         }
         // Enter still presses a button.
         _ => key == " " && matches!(&*target.tag_name(), "BUTTON" | "A" | "SUMMARY"),

@@ -6,12 +6,14 @@ use zablab_lab::{Activity, Lab};
 
 use crate::browser::focus::focus_on;
 use crate::widgets::motion::is_still;
+use crate::widgets::progress::in_next_frame;
 
 #[derive(Default)]
 pub(super) struct MapState {
     /// A URL fragment that names a map, until the run that it also names has been loaded. The flag is set for a chapter's map.
     awaited: Option<(String, bool)>,
     was_shown: bool,
+    watched_experiment: bool,
 }
 
 impl MapState {
@@ -34,8 +36,14 @@ impl MapState {
     pub(super) fn drawn(&mut self, lab: &Lab) {
         let is_shown = matches!(lab.activity(), Activity::Map(_));
         let was_shown = std::mem::replace(&mut self.was_shown, is_shown);
+        let watches = lab.experiment_behind().is_some();
+        let has_switched = std::mem::replace(&mut self.watched_experiment, watches) != watches;
         let document = gloo_utils::document();
-        if (was_shown || self.was_shown)
+        if has_switched && !watches && document.has_focus() == Ok(true) {
+            // The plot has to measure its box first. In a lecture, the keys are the clicker's.
+            in_next_frame(|| focus_on(".app:not(.presents) [data-kind=experiment][data-id=value]"));
+        }
+        if (was_shown || self.was_shown || has_switched)
             && document.has_focus() == Ok(true)
             && document
                 .active_element()

@@ -327,8 +327,14 @@ impl App {
     /// Brings the address and the record up to date, and the lab with what they hold for it.
     fn follow_lab(&mut self) {
         let is_loaded = self.session.lab.borrow().working().is_none();
-        if let Some(options) = self.awaited_options.take_if(|_| is_loaded) {
+        let options = self.awaited_options.take_if(|_| is_loaded);
+        let is_view_named = options.is_some() && Ui::named_by(&self.first_query).is_some();
+        if let Some(options) = options {
             options.apply_when_loaded(&mut self.session.lab.borrow_mut());
+        }
+        let is_experiment = self.session.lab.borrow_mut().take_new_experiment();
+        if is_experiment && self.session.place.ui == Ui::Full && !is_view_named {
+            self.show_view(Ui::Story);
         }
         self.show_wanted();
         self.editing.show_block(&mut self.session);
@@ -463,7 +469,7 @@ impl App {
         Controls {
             buttons: lab.buttons(&story, around),
             strip: lab.phase_strip(),
-            layout: lab.map().is_none().then(|| lab.layout()),
+            layout: (!lab.replaces_stage()).then(|| lab.layout()),
             story,
             activity: lab.activity(),
             has_record: around.has_record,

@@ -44,7 +44,7 @@ use crate::widgets::progress::in_next_frame;
 
 pub(crate) use drawing::Stages;
 
-const XHTML: &str = "http://www.w3.org/1999/xhtml";
+pub(crate) const XHTML: &str = "http://www.w3.org/1999/xhtml";
 /// The smallest box for which a lecture lays its picture out, before enlarging it.
 const LECTURE_BOX: (f32, f32) = (782.0, 316.0);
 /// In a lower window, a question and its answers need the room more than the close-ups do.
@@ -367,7 +367,7 @@ fn lecture_size(shot: &Shot, size: (u32, u32), lang: Lang) -> (u32, u32) {
 }
 
 /// Puts HTML at a place that is given in pixels of the stage, without a `style` attribute.
-fn placed(area: Area, inside: Html) -> Html {
+pub(crate) fn placed(area: Area, inside: Html) -> Html {
     html! {
         <foreignObject
             x={whole(area.x)}
@@ -384,7 +384,7 @@ fn whole(length: f32) -> String {
     (length as i32).to_string()
 }
 
-fn table(kind: &'static str, table: &Table) -> Html {
+pub(crate) fn table(kind: &'static str, table: &Table) -> Html {
     let row = |cells: &Vec<String>| {
         let cell = |(at, cell): (usize, &String)| match at {
             0 => html! { <th scope="row">{ cell }</th> },

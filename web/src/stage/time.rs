@@ -115,6 +115,10 @@ impl Time {
     }
 }
 
+fn has_curve(lab: &Lab) -> bool {
+    lab.experiment().is_some_and(|it| it.results.rounds() > 0)
+}
+
 /// Creates the playback clock. It triggers a Yew render only when the shown step changes, a throttled pane is due for an
 /// update, or a long job has progress to report.
 fn clock(
@@ -141,11 +145,12 @@ fn clock(
     let is_report_due = Cell::new(false);
     let next = move || {
         let mut lab = planning.borrow_mut();
-        let before = lab.version();
+        let (before, had_curve) = (lab.version(), has_curve(&lab));
         let works = progress::slice(&mut lab);
-        // Report the progress of a long job only at intervals, and when it ends.
+        // Report the progress of a long job only at intervals, and when it ends. The first curve
+        // of an experiment does not wait.
         let has_news = is_report_due.replace(false) || lab.version() != before;
-        if has_news && works && !waiting.is_due() {
+        if has_news && works && !waiting.is_due() && had_curve == has_curve(&lab) {
             is_report_due.set(true);
         } else if has_news {
             on_progress.emit(());

@@ -1,6 +1,7 @@
-//! The ways to look at a run: the story, the article, the map and the parts of the full view.
+//! The ways to look at a run: the story, the article, the map, an experiment and the parts of the full view.
 
 pub(crate) mod book;
+pub(crate) mod experiment;
 pub(crate) mod figure;
 pub(crate) mod help;
 pub(crate) mod inspect;

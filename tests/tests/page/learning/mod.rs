@@ -6,6 +6,7 @@ mod chart;
 mod clients_view;
 pub(crate) mod consoles;
 pub(crate) mod download;
+mod experiment;
 mod first;
 mod gallery;
 mod hands;

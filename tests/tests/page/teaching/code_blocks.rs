@@ -122,6 +122,54 @@ fn a_block_inherits_the_view_of_the_nearest_block_above_that_names_one() {
 }
 
 #[test]
+fn a_block_with_vary_and_measure_is_an_experiment_and_a_mistake_in_them_leaves_it_running() {
+    in_browser(async |_, browser| {
+        let notes = Notes::served_by(Site::new);
+        let script = |vary: &str| {
+            format!(
+                "zablab 1\n# vary: {vary}\n# measure: messages\nensemble servers=3\nuntil quiet\n\
+                 client a server=1\nuntil quiet\nbeat start\na create /x\nuntil quiet"
+            )
+        };
+        let scripts = [
+            &*script("servers=3,5"),
+            "# zablab: continue\na create /y\nuntil quiet",
+            "# zablab: continue\n# vary: servers=3,5,7\n# measure: latency\na create /z\nuntil quiet",
+            &*script("servrs=3,5"),
+            &*script("the number of servers"),
+        ];
+        let body = blocks(Generator::ALL[0], &scripts);
+        let page = notes.open(&browser, SCRIPT, &body).await;
+        let counts = [Some(22), None, Some(33), None, None];
+        for (index, count) in counts.into_iter().enumerate() {
+            let (css, text) = match count {
+                Some(count) => ("[data-id=count]", format!("{count} simulated runs")),
+                None => (".stage-box", String::new()),
+            };
+            page.wait_until(&format!(
+                "(block => (block?.scrollIntoView(), block?.dataset.state === 'ready'
+                    && {}.querySelector('{css}').textContent.startsWith('{text}'))
+                )(document.querySelectorAll('.zablab-block')[{index}])",
+                inside(index)
+            ))
+            .await;
+        }
+        assert_eq!(page.count(".zablab-mistake").await, 1);
+        let said = page.text(".zablab-mistake").await;
+        assert!(
+            said.starts_with("Line 2: ") && said.contains("servers"),
+            "{said}"
+        );
+        page.value("scrollTo(0, 0)").await;
+        press_in(&page, 0, "[data-kind=experiment][data-id=watch]").await;
+        press_in(&page, 0, "[data-kind=story][data-id=map]").await;
+        let plot = format!("!!{}.querySelector('[data-kind=dot]')", inside(0));
+        page.wait_until(&plot).await;
+        page.assert_console_clean().await;
+    });
+}
+
+#[test]
 fn the_manuals_html_for_any_other_site_is_shown() {
     in_browser(async |_, browser| {
         let notes = Notes::served_by(Site::new);

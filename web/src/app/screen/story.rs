@@ -12,6 +12,7 @@ use crate::menus::gallery::resume_line;
 use crate::sources::lesson_source::bundled;
 use crate::stage::console::{self, ConsoleRow};
 use crate::stage::sandbox;
+use crate::views::experiment::ExperimentScreen;
 use crate::views::map::MapScreen;
 use crate::views::story::{self, Present, SizeClass, Story, rules};
 use crate::views::task::TaskScreen;
@@ -46,7 +47,21 @@ pub(in crate::app) fn story_view(
         map,
         story,
     });
-    if let Some(map) = map.as_ref().filter(|it| !it.map.is_chapters) {
+    let experiment = lab.experiment().map(|experiment| ExperimentScreen {
+        context,
+        experiment,
+    });
+    let page = match (&map, &experiment) {
+        (Some(it), _) if !it.map.is_chapters => Some(it.page(lab, screen.whole_page().as_deref())),
+        (_, Some(it)) if !it.experiment.is_chapters => {
+            // The full view has the script's own run, and its editor.
+            let full = (context.ui == Ui::Story)
+                .then(|| controls.button(context, Button::FullView, "btn quiet"));
+            Some(it.page(screen.whole_page().as_deref(), full.unwrap_or_default()))
+        }
+        _ => None,
+    };
+    if let Some(page) = page {
         let presents = context.ui == Ui::Present;
         return html! {
             <div
@@ -56,7 +71,7 @@ pub(in crate::app) fn story_view(
                 if !embedded && !presents && !editing.is_open() {
                     { screen.story_top(size, story) }
                 }
-                { map.page(lab, screen.whole_page().as_deref()) }
+                { page }
                 { screen.notice() }
             </div>
         };
@@ -64,6 +79,7 @@ pub(in crate::app) fn story_view(
     let beside = lab.beside();
     let pictures = match map {
         Some(map) => map.in_chapter(),
+        None if let Some(experiment) = experiment => experiment.in_chapter(),
         None => story::pictures(
             lab,
             story,
@@ -90,16 +106,24 @@ pub(in crate::app) fn story_view(
     let is_long = beside.is_none() && story::has_long_text(lang, story, context.ui == Ui::Present);
     let is_text_beside =
         task.is_none() && story::is_text_beside(width, session.room.height, is_long);
-    let stage_width = if is_text_beside { width / 2 } else { width };
     let strip = lab
         .write_strip()
-        .map(|it| sandbox::strip(&it, lang, stage_width));
-    let has_consoles = lab.shows_consoles() && lab.map().is_none();
+        .filter(|_| lab.experiment().is_none())
+        .map(|strip| html! { <sandbox::Strip {strip} {lang} /> });
+    let counts = (strip.is_some() && lab.is_sandbox()).then(|| sandbox::counts(context, lab));
+    let has_consoles = lab.shows_consoles() && !lab.replaces_stage();
     let consoles =
         has_consoles.then(|| html! { <ConsoleRow lab={session.handle(Lab::console_version)} /> });
     let pictures = html! { <>{ pictures }{ for consoles }{ for strip }</> };
-    let sandbox = (controls.buttons.main == Button::WriteForm)
-        .then(|| html! { <>{ console::switch(context, lab) }{ sandbox::sizes(context, lab) }</> });
+    let sandbox = (controls.buttons.main == Button::WriteForm).then(|| {
+        html! {
+            <>
+                { sandbox::experiments::menu(context) }
+                { console::switch(context, lab) }
+                { sandbox::sizes(context, lab) }
+            </>
+        }
+    });
     let layout = is_text_beside.then_some("text-beside");
     let class = classes!(
         "app",
@@ -162,7 +186,7 @@ pub(in crate::app) fn story_view(
                     {whole}
                 />
             } else {
-                <Story controls={controls.clone()} {pictures} {whole} {sandbox} {has_view_row} />
+                <Story controls={controls.clone()} {pictures} {whole} {sandbox} {counts} {has_view_row} />
             }
             { screen.notice() }
             { spoken }

@@ -84,13 +84,14 @@ impl PageSession {
         self.place.ui.view() == "full" && self.place.picture == ServerDisplay::Stage
     }
 
-    /// A task and a map need more than the stage, so they are shown as in any other frame.
+    /// A task, a map and an experiment need more than the stage, so they are shown as in any other frame.
     pub(super) fn shows_figure(&self) -> bool {
         let lab = self.lab.borrow();
         self.place.is_figure
             && self.place.ui == Ui::Embed
             && lab.task().is_none()
             && lab.map().or(lab.map_behind()).is_none()
+            && lab.experiment().or(lab.experiment_behind()).is_none()
     }
 
     /// Applies a language or a theme that the host asks for, without storing it.

@@ -21,11 +21,12 @@ crate::base::words::words! {
     AboutFormula: "A formula in LaTeX. Between $$ it gets a line of its own.", "LaTeX 公式。写在 $$ 之间则独占一行。";
     AboutSettings: "Settings, here the language of the text and practice questions for homework.", "设置。这里是正文的语言，以及作业附带的练习题。";
     AboutMap: "A failure map in place of the chapter’s stage. Without “visible: always”, a question hides it until it is answered.", "故障图，显示在本章画面的位置。不写“visible: always”时，要答完本章的问题才会显示。";
+    AboutExperiment: "An experiment in place of the chapter’s stage: a whole script, played with each value.", "实验，显示在本章画面的位置。写一个完整的脚本，每个取值都会运行。";
     AboutConsoles: "Before the first chapter: clients get consoles, and students solve the task by typing.", "写在第一章之前：显示客户端的控制台，学生通过输入命令完成任务。";
     AboutTask: "A task, below a last ## heading. The engine judges its goal.", "任务，写在最后一个 ## 标题下，目标由引擎判定。";
 }
 
-const PARTS: [(&str, Word); 10] = [
+const PARTS: [(&str, Word); 11] = [
     ("# …", Word::AboutTitle),
     ("## … {#id}", Word::AboutChapter),
     (
@@ -38,6 +39,10 @@ const PARTS: [(&str, Word); 10] = [
     ("```lesson\nlang: es\npractice: 4\n```", Word::AboutSettings),
     ("```lesson\nconsoles: yes\n```", Word::AboutConsoles),
     ("```map\nwrite: /x\nvisible: always\n```", Word::AboutMap),
+    (
+        "```experiment\n# vary: servers=3,5,7\n# measure: messages\n…\n```",
+        Word::AboutExperiment,
+    ),
     (
         "```task\ngoal: leader 1\nlabel: …\nfaults: at most 2\n```",
         Word::AboutTask,

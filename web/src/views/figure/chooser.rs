@@ -4,7 +4,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_lab::map::ShownMap;
+use zablab_lab::map::{ShownExperiment, ShownMap};
 use zablab_lab::{Lab, RecentMoves};
 use zablab_view::figure::{Figure, FigureMoment, Style};
 use zablab_view::{Lang, Text};
@@ -61,6 +61,8 @@ struct Material {
     charted: RecentMoves,
     /// The map that stands in place of the stage.
     map: Option<Arc<ShownMap>>,
+    /// The experiment that does, unless its figure would give a prediction away.
+    experiment: Option<Arc<ShownExperiment>>,
 }
 
 impl Material {
@@ -72,6 +74,7 @@ impl Material {
             recent: lab.recent_moves(),
             charted: lab.charted().recent_moves(),
             map: lab.map().filter(|it| it.view.is_some()).cloned(),
+            experiment: (lab.experiment().filter(|it| !it.state.hides_above_own)).cloned(),
         }
     }
 
@@ -99,6 +102,10 @@ impl Material {
         let moves = moves.unwrap_or_default();
         let (svg, film) = match chosen.kind {
             FigureForm::Moment if let Some(it) = &self.map => (map::svg(it, lang)?, None),
+            FigureForm::Moment if let Some(it) = &self.experiment => (
+                zablab_view::experiment::svg(&it.results, lang, self.style.clone()),
+                None,
+            ),
             FigureForm::Moment => (figure.still(&self.moment), None),
             FigureForm::Chart => (figure.chart(moves)?, None),
             FigureForm::Animation => figure.film(moves).map(|it| (it.to_svg(), Some(it)))?,
@@ -205,7 +212,7 @@ pub(crate) fn Chooser(props: &Props) -> Html {
         <>
             <div class="shopts">
                 { group(Word::Shows, &[("moment", Word::Moment, kind(FigureForm::Moment)), ("chart", Word::Chart, kind(FigureForm::Chart)), ("animation", Word::Animation, kind(FigureForm::Animation))]) }
-                if material.map.is_none() || chosen.kind != FigureForm::Moment {
+                if material.map.is_none() && material.experiment.is_none() || chosen.kind != FigureForm::Moment {
                     { group(Word::Colours, &[("colour", Word::Colour, grey(false)), ("grey", Word::Grey, grey(true))]) }
                     { group(Word::Caption, &[("caption", Word::With, caption(true)), ("bare", Word::Without, caption(false))]) }
                 }

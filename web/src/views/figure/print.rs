@@ -62,7 +62,8 @@ fn pages(context: &PageContext, lab: &Lab, scoring: &Scoring) -> Option<Html> {
     let (story, is_from_share) = (lab.story_view(), FROM_SHARE.get().is_some());
     let (lang, lesson) = (FROM_SHARE.get().unwrap_or(context.lang), &context.lesson);
     let has_handout = is_from_share || context.ui.view() == "story" || story.lesson;
-    if !has_handout || *scoring == Scoring::NotBegun {
+    let is_plot = lab.experiment().is_some_and(|it| !it.is_chapters);
+    if !has_handout || is_plot || *scoring == Scoring::NotBegun {
         return None;
     }
     let wanted = LinkOptions {

@@ -4,7 +4,7 @@ mod fit;
 mod grid;
 mod marks;
 mod options;
-mod words;
+pub(crate) mod words;
 
 use std::sync::Arc;
 

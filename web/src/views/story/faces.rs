@@ -57,6 +57,10 @@ impl Controls {
         }
     }
 
+    pub(super) fn is_from_experiment(&self) -> bool {
+        self.lab.ask(|lab| lab.experiment_behind().is_some())
+    }
+
     fn word(&self, button: Button) -> Word {
         match (button, self.activity) {
             (Button::Answer, _) => Word::Answer,
@@ -92,6 +96,7 @@ impl Controls {
             (Button::AnotherWay, _) => Word::AnotherWay,
             (Button::BackToLesson, _) if self.lab.ask(Lab::is_sandbox) => Word::BackToSandbox,
             (Button::BackToLesson, _) => Word::BackToLesson,
+            (Button::BackToMap, _) if self.is_from_experiment() => Word::BackToExperiment,
             (Button::BackToMap, _) => Word::BackToMap,
             (Button::NextLesson, _) => Word::NextLesson,
             (Button::LessonList, _) => Word::ChooseNext,

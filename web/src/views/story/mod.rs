@@ -141,6 +141,8 @@ pub(crate) struct Props {
     pub(crate) whole: Option<String>,
     /// In a sandbox, the choice of its size and of its consoles.
     pub(crate) sandbox: Option<Html>,
+    /// In a sandbox, what the writes of a steady writer cost.
+    pub(crate) counts: Option<Html>,
     /// Whether the row of the title has room for a button for each view.
     pub(crate) has_view_row: bool,
 }
@@ -190,6 +192,7 @@ pub(crate) fn Story(props: &Props) -> Html {
             <section class="tell" data-kind={end(story)}>
                 <div class="read" data-kind="caption" data-id="story">
                     { read::read(lang, lesson, story, ending::ending(&context, story)) }
+                    { for props.counts.clone() }
                 </div>
                 { controls.answers(&context) }
                 { controls.act(&context) }

@@ -129,6 +129,7 @@ pub(crate) fn lecture_keys(
             Button::NextLesson => (Word::SpaceKey.get(lang), Word::LectureNextLesson),
             Button::NextPhase => (Word::SpaceKey.get(lang), Word::LecturePhase),
             _ if is_next => (Word::SpaceKey.get(lang), Word::GoOn),
+            Button::BackToMap if controls.is_from_experiment() => ("←", Word::LectureExperiment),
             Button::BackToMap => ("←", Word::LectureMap),
             Button::BackToLesson => ("←", Word::LectureReturn),
             Button::ChapterBack => ("←", Word::LectureBack),

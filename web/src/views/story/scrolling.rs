@@ -119,7 +119,7 @@ pub(crate) fn wanted_height() -> Option<i32> {
     const MAP: i32 = 420;
     let (app, text, stage) = (find(".storied")?, find(".prose")?, find(".pictures")?);
     let for_text = text.scroll_height() - text.client_height();
-    let for_stage = find(".map").map_or(STAGE, |_| MAP) - stage.client_height();
+    let for_stage = find(".map, .experiment").map_or(STAGE, |_| MAP) - stage.client_height();
     let is_beside =
         text.get_bounding_client_rect().left() >= stage.get_bounding_client_rect().right();
     let more = match is_beside {

@@ -41,6 +41,7 @@ crate::base::words::words! {
     ShowAnswer: "show the answer", "显示答案";
     GoOn: "next", "下一步";
     LectureBack: "back", "后退";
+    LectureExperiment: "back to the experiment", "回到实验";
     LectureMap: "back to the map", "回到故障图";
     LectureReturn: "back to the lesson", "回到课程";
     LectureStep: "one step", "前进一步";
@@ -86,6 +87,7 @@ crate::base::words::words! {
     OtherRun: "Without the cause", "去掉起因的运行";
     BackToLesson: "Back to the lesson", "回到课程";
     BackToSandbox: "Back to the sandbox", "回到沙盒";
+    BackToExperiment: "Back to the experiment", "回到实验";
     BackToMap: "Back to the map", "回到故障图";
     FromMap: " from the map", "（来自故障图）";
 }
