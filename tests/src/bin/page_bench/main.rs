@@ -6,6 +6,7 @@
 //! - `lecture`: the same in a sandbox, after few and after many writes.
 //! - `storage`: the same for the replay head, in dropped logs of three lengths.
 //! - `map`: the time until a failure map is complete.
+//! - `experiment`: the time until an experiment's first curve, and until its last run.
 //! - `engine`: the speed of the same simulation in wasm and as native code.
 //! - `visit`: the loading time on a first visit.
 //! - `book`: the same for an article and a frame, on a slow line.
@@ -14,13 +15,14 @@
 //! - `counters`: reads Chromium's performance counters for the other modules.
 //!
 //! Times are the CPU time of the page's main thread, so other processes do not affect them. Only
-//! loading, a drop, the pace and the map are measured in wall-clock time. This is not a test: a
-//! slow machine misses budgets, and the output just reports that.
+//! loading, a drop, the pace, the map and experiments are measured in wall-clock time. This is not
+//! a test: a slow machine misses budgets, and the output just reports that.
 
 mod acts;
 mod book;
 mod counters;
 mod engine;
+mod experiment;
 mod figure;
 mod lecture;
 mod map;
@@ -71,6 +73,9 @@ struct Options {
     /// Only the storage view of dropped logs
     #[arg(long, conflicts_with_all = ["book", "peer"])]
     storage: bool,
+    /// Only the bundled experiments
+    #[arg(long, conflicts_with_all = ["book", "peer", "storage"])]
+    experiments: bool,
     /// Compare an embedded lesson with the file PAGE in FOLDER, which is usable once CSS matches
     #[arg(long, num_args = 3, value_names = ["FOLDER", "PAGE", "CSS"])]
     peer: Vec<String>,
@@ -174,6 +179,8 @@ async fn measure(options: Options, peers: Vec<Peer>) {
         tell(book::figures(&bench, dist.as_ref()).await);
     } else if bench.options.storage {
         tell(storage::figures(&bench).await);
+    } else if bench.options.experiments {
+        tell(experiment::figures(&bench).await);
     } else {
         tell(weight::figures());
         tell(bench.visited("").figures(&bench).await);
@@ -185,6 +192,7 @@ async fn measure(options: Options, peers: Vec<Peer>) {
         tell(lecture::figures(&bench).await);
         tell(storage::figures(&bench).await);
         tell(map::figures(&bench).await);
+        tell(experiment::figures(&bench).await);
     }
     let missed = figures.iter().filter(|figure| figure.is_missed()).count();
     if json {
