@@ -543,7 +543,13 @@ impl<'a> FileRef<'a> {
 
     /// Where the durable data ends.
     pub fn durable_end(self) -> u64 {
-        self.0.durable.data_end()
+        let end = self.0.durable.data_end();
+        // A bit that flips among the preallocated zeros is durable data too, but the records that
+        // are then written before it are not.
+        match self.pending_bytes() > 0 && end <= self.data_end() {
+            true => end.min(self.0.seen.same_until(&self.0.durable)),
+            false => end,
+        }
     }
 
     /// The number of bytes written but not yet durable. The zero byte that is written to preallocate a log does not count.

@@ -143,6 +143,7 @@ struct FileIndex {
     content: Content,
     entries: Arc<Vec<IndexedRecord>>,
     /// If damage hides sound records, the offset of the first of them, and all entries of the file.
+    /// Only [`LogIndex::runs`] brings this up to date.
     with_hidden: Option<(u64, Arc<Vec<IndexedRecord>>)>,
 }
 
@@ -297,6 +298,7 @@ impl LogIndex {
             return Vec::new();
         };
         let (durable, index) = (durable_end(disk, name), self.index(server, name, content));
+        index.read_past_damage(name);
         let (hidden_from, entries) = match &index.with_hidden {
             Some((offset, entries)) => (*offset, entries),
             None => (u64::MAX, &index.entries),
@@ -411,7 +413,7 @@ impl LogIndex {
         found
     }
 
-    fn index(&mut self, server: ServerId, name: &FileName, content: &Content) -> &FileIndex {
+    fn index(&mut self, server: ServerId, name: &FileName, content: &Content) -> &mut FileIndex {
         let index = self.files.entry((server, name.clone())).or_default();
         index.refresh(name, content);
         index
@@ -430,6 +432,10 @@ impl FileIndex {
             return;
         }
         let same = content.same_until(&self.content);
+        self.with_hidden.take_if(|(_, all)| {
+            let sound = all.iter().rfind(|it| it.damage.is_none());
+            sound.is_none_or(|it| it.end > same)
+        });
         let known = self.entries.partition_point(|e| e.end <= same);
         let entries = Arc::make_mut(&mut self.entries);
         entries.truncate(known);
@@ -443,27 +449,36 @@ impl FileIndex {
         if let Some(at) = at {
             self.read_on(name, at);
         }
-        self.with_hidden = self.clone().read_past_damage(name);
     }
 
     /// A server stops reading at a damaged header or length. The records behind it are still on
     /// the disk, so a picture of the file has to look for them.
-    fn read_past_damage(mut self, name: &FileName) -> Option<(u64, Arc<Vec<IndexedRecord>>)> {
-        let mut first = None;
+    fn read_past_damage(&mut self, name: &FileName) {
+        let (mut first, known) = self.with_hidden.take().unzip();
+        let mut all = Self {
+            content: self.content.clone(),
+            entries: known.unwrap_or_else(|| Arc::clone(&self.entries)),
+            with_hidden: None,
+        };
         loop {
-            let sound = self.entries.iter().rposition(|it| it.damage.is_none());
-            let end = sound.map_or(HEADER_LEN, |it| self.entries[it].end);
-            let Some(found) = next_sound_record(name, &self.content, end) else {
-                return Some((first?, self.entries));
-            };
-            Arc::make_mut(&mut self.entries).truncate(sound.map_or(0, |it| it + 1));
-            if found > end {
-                let zxid = self.number(name, end);
-                self.push((zxid, Stamp::default()), found, Some(RecordDamage::Corrupt));
+            let sound = all.entries.iter().rposition(|it| it.damage.is_none());
+            let end = sound.map_or(HEADER_LEN, |it| all.entries[it].end);
+            let found = next_sound_record(name, &all.content, end);
+            first = first.or(found);
+            if first.is_none() {
+                return;
             }
-            first = first.or(Some(found));
-            self.read_on(name, found);
+            Arc::make_mut(&mut all.entries).truncate(sound.map_or(0, |it| it + 1));
+            if let Some(found) = found.filter(|it| *it > end) {
+                let zxid = all.number(name, end);
+                all.push((zxid, Stamp::default()), found, Some(RecordDamage::Corrupt));
+            }
+            all.read_on(name, found.unwrap_or(end));
+            if found.is_none() {
+                break;
+            }
         }
+        self.with_hidden = first.map(|it| (it, all.entries));
     }
 
     fn read_on(&mut self, name: &FileName, at: u64) {
@@ -553,10 +568,7 @@ fn frame_end(content: &Content, start: u64) -> Option<u64> {
 /// The offset up to which a file survives a power loss.
 fn durable_end(disk: &Disk, name: &FileName) -> u64 {
     let file = disk.file(name).filter(|_| disk.name_is_durable(name));
-    // A bit that flips among the preallocated zeros is durable data too, but the records that are
-    // written before it need not be.
-    let unchanged = |file: FileRef<'_>| file.content().same_until(file.durable());
-    file.map_or(0, |file| file.durable_end().min(unchanged(file)))
+    file.map_or(0, |file| file.durable_end())
 }
 
 /// Whether the whole snapshot file survives a power loss. Its data must be fsynced. So must its directory entry, unless the file
