@@ -86,7 +86,10 @@ pub(crate) fn own_box(pixels: f64) -> f64 {
 /// Finds out what CSS `zoom` affects in this browser. It zooms a body that is as wide as the window, and compares the
 /// body's width with that of the root element and of the window.
 fn measure() -> Result<Zoom, JsValue> {
-    adopt(&format!(":root{{zoom:{LARGER}}}body{{width:100vw}}"))?;
+    adopt(&format!(
+        ":root{{zoom:{}}}body{{width:100vw}}",
+        decimal(LARGER)
+    ))?;
     let window = gloo_utils::window().inner_width()?.as_f64();
     let [root, body] = [gloo_utils::document_element(), gloo_utils::body().into()]
         .map(|it| it.get_bounding_client_rect().width());
@@ -118,7 +121,7 @@ fn enlarge() -> Result<Zoom, JsValue> {
     let large = Sheet::new()?;
     let zoom = measure()?;
     let text = resized(&text, zoom.viewport_units);
-    large.replace(&format!("{text}:root{{zoom:{LARGER}}}"))?;
+    large.replace(&format!("{text}:root{{zoom:{}}}", decimal(LARGER)))?;
     // Replacing the list also removes the style sheet that `measure` has added.
     Reflect::set(&document, &"adoptedStyleSheets".into(), &Array::of1(&large))?;
     for sheet in &sheets {
@@ -150,11 +153,9 @@ fn resized(css: &str, zooms_viewport_units: bool) -> String {
                     "vw" | "vh" | "dvw" | "dvh" if zooms_viewport_units => 1.0 / LARGER,
                     _ => 1.0,
                 };
-                match number.parse::<f64>() {
-                    Ok(value) if factor != 1.0 && !part_of_name => {
-                        out += &(value * factor).to_string()
-                    }
-                    _ => out += number,
+                match factor != 1.0 && !part_of_name {
+                    true => out += &decimal(js_sys::parse_float(number) * factor),
+                    false => out += number,
                 }
                 rest = after;
                 continue;
@@ -166,11 +167,18 @@ fn resized(css: &str, zooms_viewport_units: bool) -> String {
     out + rest
 }
 
+/// The browser reads and writes fractions, because Rust's own code for that would add 20 KB to the
+/// download.
+fn decimal(value: f64) -> String {
+    let text = js_sys::Number::from(value).to_string_with_radix(10);
+    text.map_or_default(String::from)
+}
+
 #[cfg(test)]
 mod tests {
     use super::resized;
 
-    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
+    #[wasm_bindgen_test::wasm_bindgen_test]
     fn a_sheet_is_made_for_a_smaller_window() {
         let css = "@media (max-width: 1000px) { .x2 { width: calc(70vw - 12px); height: 100dvh } } .h4 { top: 3px }";
         assert_eq!(

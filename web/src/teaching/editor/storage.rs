@@ -53,7 +53,7 @@ impl Stored {
             self.key = free_key();
         }
         let (now, text) = (Date::now(), encoded(files));
-        let written = local().map(|it| it.set_item(&self.key, &format!("{now}\n{text}")));
+        let written = local().map(|it| it.set_item(&self.key, &format!("{}\n{text}", now as u64)));
         let is_saved = matches!(written, Some(Ok(())));
         if is_saved {
             (self.saved_ms, self.files) = (now, files.clone());

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use zablab_sim::history::Recorded;
 use zablab_sim::world::vault::{RestorePoint, VaultOrder};
 use zablab_sim::world::{Command, Endpoint};
+use zablab_store::base::Gather;
 use zablab_store::phrase::Phrase;
 use zablab_view::inspect::offers::with_client_sides;
 use zablab_view::writes::WriteId;
@@ -42,7 +43,7 @@ impl Removal {
             .filter(|it| is_of_clients_link(&it.command));
         Self {
             action: action.to_vec(),
-            client_links: added.map(|it| it.at_step).collect(),
+            client_links: added.map(|it| it.at_step).gather(),
             impossible: Vec::new(),
             answer: None,
         }

@@ -1,7 +1,8 @@
 //! Passes elapsed time, lessons and imported files to the part of the lab that handles them.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use zablab_script::scenario::Images;
 use zablab_store::base::Text;
@@ -142,7 +143,7 @@ impl Lab {
     }
 
     /// Replaces the reader's answers. Each is keyed by the id of the chapter that asks the question.
-    pub(crate) fn set_answers(&mut self, given: BTreeMap<String, Given>) {
+    pub(crate) fn set_answers(&mut self, given: LiteMap<String, Given>) {
         self.player.reader.set_answers(given);
         self.player.cut_at_question();
     }

@@ -1,6 +1,6 @@
 //! What a front end needs to keep the reader's place, and to bring them back to it.
 
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 use crate::playing::controls::places;
 use zablab_store::base::Text;
@@ -177,7 +177,7 @@ impl Lab {
         }
     }
 
-    fn change_answers(&mut self, given: BTreeMap<String, Given>) {
+    fn change_answers(&mut self, given: LiteMap<String, Given>) {
         if given != self.player.reader.progress().given {
             self.set_answers(given);
             self.player.status.mark_changed();

@@ -48,7 +48,7 @@ impl Limits {
             ConsoleCommand::ListQuota { path } => talk.list(path),
             ConsoleCommand::DelQuota { path, limit } => talk.remove(path, *limit),
             ConsoleCommand::SetQuota { path, limit, value } => talk.set(path, *limit, *value),
-            other => unreachable!("{other:?} is not about quotas"),
+            _ => unreachable!("only commands about quotas come here"),
         };
         let print = talk.said.split_off(self.printed);
         self.printed += print.len();

@@ -9,7 +9,7 @@ use zablab_store::phrase::{Notation, Phrase, ToPhrase};
 use zablab_store::storage::backup::{CannotResume, NotThere};
 
 /// The reason why a command cannot be performed now. A refused command changes nothing.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub enum Refusal {
     /// There is no such server in this ensemble.
     NoServer(ServerId),
@@ -279,6 +279,14 @@ impl ToPhrase for Refusal {
                 phrase!("the backup has no file \"{file}\"", "备份中没有文件 {file}"; file)
             }
         }
+    }
+}
+
+/// The sentence tells as much in a panic as the fields would, and their names would add 7 KB to the
+/// page's download.
+impl fmt::Debug for Refusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(self, f)
     }
 }
 

@@ -4,8 +4,9 @@
 //! A trap fires once and is then removed. Crash points are detected from a server's inputs and effects, so the server's state
 //! machine knows nothing about them.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use super::aim::AimedFault;
 use super::command::{Command, CrashKind, CrashPoint, PacketMatch};
@@ -93,7 +94,7 @@ pub(super) struct Armed<T> {
 pub(super) struct Account {
     struck: VectorSync<Arc<Command>>,
     /// These include the faults that can no longer strike, such as those of a stopped server.
-    unstruck: BTreeMap<usize, Arc<Command>>,
+    unstruck: LiteMap<usize, Arc<Command>>,
     first_since_disarm: usize,
 }
 
@@ -344,7 +345,7 @@ impl World {
     pub fn all_faults_struck(&self) -> bool {
         let account = &self.traps.account;
         let first = account.first_since_disarm;
-        account.next_number() > first && account.unstruck.range(first..).next().is_none()
+        account.next_number() > first && account.unstruck.last().is_none_or(|it| *it.0 < first)
     }
 
     /// The commands that would arm the faults that are still waiting.

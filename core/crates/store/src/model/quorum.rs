@@ -5,6 +5,8 @@
 
 use std::collections::BTreeMap;
 
+use litemap::LiteMap;
+
 use crate::base::ServerId;
 
 /// The rule that says which sets of voters are quorums.
@@ -73,7 +75,7 @@ impl Ensemble {
                 votes > self.voters.len() / 2
             }
             Quorum::Hierarchical { group, .. } => {
-                let mut have: BTreeMap<u8, u32> = BTreeMap::new();
+                let mut have: LiteMap<u8, u32> = LiteMap::new();
                 for id in set {
                     if let Some(g) = group.get(&id) {
                         *have.entry(*g).or_default() += self.weight(id);
@@ -84,8 +86,8 @@ impl Ensemble {
         }
     }
 
-    fn groups_won(&self, group: &BTreeMap<ServerId, u8>, have: &BTreeMap<u8, u32>) -> bool {
-        let mut total: BTreeMap<u8, u32> = BTreeMap::new();
+    fn groups_won(&self, group: &BTreeMap<ServerId, u8>, have: &LiteMap<u8, u32>) -> bool {
+        let mut total: LiteMap<u8, u32> = LiteMap::new();
         for (id, g) in group {
             *total.entry(*g).or_default() += self.weight(*id);
         }

@@ -14,6 +14,8 @@ mod task;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use litemap::LiteMap;
+
 use zablab_sim::history::Beat;
 use zablab_store::base::Text;
 
@@ -43,7 +45,7 @@ pub enum Given {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ReaderProgress {
     /// The reader's answers, each keyed by the id of the chapter that asks the question.
-    pub(crate) given: BTreeMap<String, Given>,
+    pub(crate) given: LiteMap<String, Given>,
     /// Several chapters can be located at the same simulation step. This counts those at the current step that the reader has
     /// already clicked past.
     pub(crate) chapters_turned: usize,
@@ -178,7 +180,7 @@ impl ReaderState {
         &self.postponed
     }
 
-    pub(crate) fn set_answers(&mut self, given: BTreeMap<String, Given>) {
+    pub(crate) fn set_answers(&mut self, given: LiteMap<String, Given>) {
         self.postponed
             .retain(|chapter| given.get(chapter) == Some(&Given::Skipped));
         self.progress.given = given;
@@ -191,7 +193,8 @@ impl ReaderState {
         self.left_at = None;
     }
 
-    /// Returns the chapter of each closed graded question, with whether the answer was right, or `None` if it was skipped.
+    /// Returns the chapter of each closed graded question, with whether the answer was right, or
+    /// `None` if it was skipped.
     pub(crate) fn results(&self) -> Vec<(&str, Option<bool>)> {
         let results = self.graded_questions().filter_map(|question| {
             let right = match self.given(question)? {

@@ -10,6 +10,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use litemap::LiteMap;
+
 use super::clients::sessions::Tracked;
 use super::packet::{Caller, Packet};
 use super::peer::{Cx, Peer, RoleState};
@@ -46,7 +48,7 @@ pub struct Outstanding {
 pub struct Leading {
     pub phase: Phase,
     /// The acceptedEpoch of each server heard from, including the leader.
-    pub announced: BTreeMap<ServerId, Epoch>,
+    pub announced: LiteMap<ServerId, Epoch>,
     /// The new epoch, once fixed.
     pub epoch: Option<Epoch>,
     /// Whether the new epoch has been written to acceptedEpoch.
@@ -60,7 +62,7 @@ pub struct Leading {
     /// The servers that acknowledged NEWLEADER.
     pub newleader_acks: BTreeSet<ServerId>,
     /// The learners that are connected.
-    pub learners: BTreeMap<ServerId, LearnerState>,
+    pub learners: LiteMap<ServerId, LearnerState>,
     /// Proposals not committed yet.
     pub outstanding: Ordered<Zxid, Outstanding>,
     pub last_proposed: Zxid,
@@ -80,14 +82,14 @@ impl Leading {
     pub(super) fn new(id: ServerId, accepted: Epoch) -> Self {
         Self {
             phase: Phase::Discovery,
-            announced: BTreeMap::from([(id, accepted)]),
+            announced: LiteMap::from_sorted_store_unchecked(vec![(id, accepted)]),
             epoch: None,
             epoch_on_disk: false,
             epoch_acks: BTreeSet::new(),
             epoch_agreed: false,
             epoch_agreed_on_disk: false,
             newleader_acks: BTreeSet::new(),
-            learners: BTreeMap::new(),
+            learners: LiteMap::new(),
             outstanding: Ordered::new(),
             last_proposed: Zxid::ZERO,
             last_committed: Zxid::ZERO,

@@ -18,7 +18,7 @@
 //!
 //! In ZooKeeper: `FastLeaderElection.lookForLeader`, `WorkerReceiver`.
 
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 use super::packet::Packet;
 use super::peer::{Cx, Peer};
@@ -108,9 +108,9 @@ pub struct Election {
     /// What this server votes now.
     pub vote: Vote,
     /// Votes of this round, by sender.
-    pub received: BTreeMap<ServerId, Heard>,
+    pub received: LiteMap<ServerId, Heard>,
     /// Votes of servers that follow or lead, by sender.
-    pub settled: BTreeMap<ServerId, Heard>,
+    pub settled: LiteMap<ServerId, Heard>,
     /// True once a quorum agrees, while the server waits for a possible better vote.
     pub finalizing: bool,
     wait: Duration,
@@ -154,8 +154,8 @@ impl Peer {
         self.vote = vote;
         self.election = Some(Election {
             vote,
-            received: BTreeMap::new(),
-            settled: BTreeMap::new(),
+            received: LiteMap::new(),
+            settled: LiteMap::new(),
             finalizing: false,
             wait: FINALIZE_WAIT,
             reported: 0,
@@ -499,7 +499,7 @@ impl Peer {
     /// it does not compare them, because a leader that is not established yet still replies with the previous epoch.
     fn leads_by(
         &self,
-        votes: &BTreeMap<ServerId, Heard>,
+        votes: &LiteMap<ServerId, Heard>,
         heard: &Heard,
         agrees: impl Fn(&Heard) -> bool,
     ) -> bool {

@@ -1,7 +1,8 @@
 //! A server's in-memory state, its input dispatch, and all changes of its role.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use super::boot::settle_steps;
 use super::broadcast::Leading;
@@ -79,7 +80,7 @@ pub struct Peer {
     pub(super) last_vote: Vote,
     pub(super) election: Option<Election>,
     /// The newest notifications that arrived before the election began, during start-up or an observer's delay.
-    pub(super) early_votes: BTreeMap<ServerId, Heard>,
+    pub(super) early_votes: LiteMap<ServerId, Heard>,
     pub(super) settling: bool,
     /// The role that the server is leaving. It still reports this role to other servers until its pending writes finish.
     pub(super) leaving: Option<Role>,
@@ -127,7 +128,7 @@ impl Peer {
             vote: Vote::NOBODY,
             last_vote: Vote::NOBODY,
             election: None,
-            early_votes: BTreeMap::new(),
+            early_votes: LiteMap::new(),
             settling: false,
             leaving: None,
             needs_snap: false,

@@ -37,6 +37,8 @@ use std::sync::Arc;
 use rpds::RedBlackTreeMapSync;
 use serde::Serialize;
 
+use litemap::LiteMap;
+
 use super::agenda::VaultTask;
 use super::command::Command;
 use super::refusal::Refusal;
@@ -111,7 +113,7 @@ pub struct Vault {
     /// The current backup policy.
     pub policy: Option<Arc<Rule>>,
     /// The state of each continuous log shipping (a series of incremental backups), by name.
-    pub ships: Arc<BTreeMap<Arc<str>, Shipping>>,
+    pub ships: Arc<LiteMap<Arc<str>, Shipping>>,
     /// Each log shipping and policy that was ever started, oldest first, with the parent of a
     /// shipping's first backup. A restore can name one that has stopped.
     schedules: Vec<(Arc<str>, Option<Arc<str>>)>,

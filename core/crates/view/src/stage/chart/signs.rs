@@ -7,7 +7,7 @@ use super::sheet::Sheet;
 use super::subjects::{ChartWords, path_label};
 use crate::stage::draw::StageIcon;
 use crate::stage::draw::icon::CROWN;
-use crate::stage::layout::geometry::{Area, area, point};
+use crate::stage::layout::geometry::{Area, Fine, area, point};
 use crate::stage::layout::width::{Font, bold, regular};
 use crate::stage::svg::Canvas;
 use crate::stage::words;
@@ -156,8 +156,8 @@ impl Sheet<'_> {
             let mut group = self.group(format!("chart/sign{index}"), c);
             if !(self.is_highlighted)(sign.step) {
                 group = group
-                    .with("fill-opacity", FADED)
-                    .with("stroke-opacity", FADED);
+                    .with("fill-opacity", Fine(FADED))
+                    .with("stroke-opacity", Fine(FADED));
             }
             self.add_above(group, self.appearance(sign.spot, place.x - 6.0));
         }
