@@ -7,7 +7,8 @@
 //!
 //! Each line of the file describes one run: its name, its number of steps, its digest, and the properties that it
 //! violates. The runs are all scripts of the project, and random scripts, both with faults that ZooKeeper must survive
-//! and with arbitrary faults. The line of a lesson's experiment has a hash of the numbers of all its runs.
+//! and with arbitrary faults. The line of a lesson's experiment has a hash of the numbers of all
+//! its runs.
 
 use std::fmt::Write;
 use std::sync::Arc;

@@ -60,7 +60,8 @@ fn files<'a>(lessons: &'a Lessons, questions: &[String; 2]) -> Vec<(&'a str, Str
     files
 }
 
-/// What the index has of a lesson: its head, and for the sandbox's menu the heading and the block of its experiment.
+/// What the index has of a lesson: its head, and for the sandbox's menu the heading and the block
+/// of its experiment.
 fn index_entry(texts: &[String; 2]) -> [String; 2] {
     let mut entry = texts.each_ref().map(|text| head(text));
     let [chapters, translated] = texts.each_ref().map(|text| text.split("\n## "));

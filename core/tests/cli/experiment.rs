@@ -1,4 +1,5 @@
-//! Tests `zablab experiment`: its table, CSV, JSON and SVG, the scripts that it prints, and its errors.
+//! Tests `zablab experiment`: its table, CSV, JSON and SVG, the scripts that it prints, and its
+//! errors.
 
 use std::fs;
 use std::process::Command;
@@ -104,7 +105,7 @@ fn a_failed_run_is_named_and_its_script_fails_too() {
     let folder = folder(&format!("{VOTERS}expect leader 3\n"));
     let table = zablab(&folder, "experiment e.zab", 1);
     assert!(
-        table.contains("11 of 22") && table.contains("--run 5:1 fails. Line 10: "),
+        table.contains("11 of 22") && table.contains("--run 5:1 fails. Line 10 of its script: "),
         "{table}"
     );
     let csv = zablab(&folder, "experiment e.zab --csv", 1);

@@ -253,8 +253,9 @@ impl App {
         message.is_some_and(|message| self.dispatch(link, message))
     }
 
-    /// Handles the Escape key: leaves a map, a run of an experiment or lecture mode, or else closes one open item, such as a notice. If nothing is open,
-    /// removes the keyboard focus. Returns true if the page must be rendered again.
+    /// Handles the Escape key: leaves a map, a run of an experiment or lecture mode, or else closes
+    /// one open item, such as a notice. If nothing is open, removes the keyboard focus. Returns
+    /// true if the page must be rendered again.
     fn on_escape(&mut self) -> bool {
         let lab = self.session.lab.borrow();
         let leaving = match lab.activity() {

@@ -1,4 +1,5 @@
-//! The ways to look at a run: the story, the article, the map, an experiment and the parts of the full view.
+//! The ways to look at a run: the story, the article, the map, an experiment and the parts of the
+//! full view.
 
 pub(crate) mod book;
 pub(crate) mod experiment;

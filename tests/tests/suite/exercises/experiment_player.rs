@@ -219,7 +219,10 @@ fn a_run_that_gets_stuck_can_be_watched() {
     watch(&mut lab);
     act(&mut lab, Action::NextChapter);
     let said = lab.story_view().consequence.expect("it has ended");
-    assert!(said.text.en.starts_with("Line 12: "), "{said:?}");
+    assert!(
+        said.text.en.starts_with("Line 12 of its script: "),
+        "{said:?}"
+    );
 }
 
 #[test]

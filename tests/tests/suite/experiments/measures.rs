@@ -10,7 +10,7 @@ use zablab_core::lab::experiment::Sweep;
 use zablab_core::model::ErrorCode;
 use zablab_core::scenario::transcript::tell;
 use zablab_core::scenario::{Options, Runner, Show, Witness, parse};
-use zablab_core::view::experiment::{Measure, RUNS, RunResult};
+use zablab_core::view::experiment::{Measure, RUNS, Results, RunResult};
 use zablab_core::view::live::LiveLog;
 use zablab_core::view::text::Filter;
 use zablab_core::world::{RequestOutcome, Step, World};
@@ -249,4 +249,40 @@ fn an_fsync_that_ends_while_its_server_is_frozen_counts_once() {
          a create /n\nrun 5ms\npause 1\nrun 100ms\nresume 1\nuntil reply a OK\n"
     ));
     assert_eq!(sweep.results().range(0, 0), Some((1.0, 1.0)));
+}
+
+/// The results of three servers with a writer, which then play `commands`.
+fn with_writer(measure: &str, path: &str, commands: &str) -> Results {
+    let head = format!("# vary: sync-limit=2,4\n# measure: {measure}\nensemble servers=3\n");
+    let script = format!("{head}{SET_UP}a recipe write {path}\nrun 1s\n{commands}");
+    swept(&script).results().clone()
+}
+
+#[test]
+fn an_outage_that_outlasts_the_writer_is_called_a_lower_bound() {
+    let outage = "pause 1\nrun 2s\n";
+    let cut = with_writer("outage", "/n", outage);
+    assert!(cut.sentence(0, 0)[0].en.contains("for at least 2."));
+    assert!(cut.remarks()[0].en.contains("longer than shown"));
+    let whole = with_writer("outage", "/n", &format!("{outage}resume 1\nrun 5s\n"));
+    assert!(!whole.sentence(0, 0)[0].en.contains("at least"));
+    assert_eq!(whole.remarks(), []);
+}
+
+#[test]
+fn a_writer_that_gives_up_fails_its_run_instead_of_shortening_the_outage() {
+    let results = with_writer("outage", "/no/parent", "");
+    assert_eq!((results.failures(0), results.mean(0, 0)), (RUNS, None));
+}
+
+#[test]
+fn a_frozen_leader_is_said_to_stay_only_if_it_confirms_a_write_again() {
+    let said = |commands| with_writer("false-alarms", "/n", commands).sentence(1, 0)[0].clone();
+    let stays = "and stays the leader";
+    assert!(
+        said("pause 3\nrun 500ms\nresume 3\nrun 1s\n")
+            .en
+            .contains(stays)
+    );
+    assert!(!said("crash 2 power\npause 3\nrun 5s\n").en.contains(stays));
 }

@@ -21,8 +21,8 @@ use super::stage_wires::attribute;
 const HOMEWORK: &str = include_str!("../../../../static/examples/homework.md");
 const CHINESE_HOMEWORK: &str = include_str!("../../../../static/examples/homework.zh-CN.md");
 
-/// Reads a lesson to its end. At each graded question, the scored handout must have exactly the chapters that were on the screen, and
-/// no figure may show a later step.
+/// Reads a lesson to its end. At each graded question, the scored handout must have exactly the
+/// chapters that were on the screen, and no figure may show a later step.
 fn assert_paper_follows_screen(mut lab: Lab, name: &str) {
     let whole = Handout::of(&lab, false);
     assert_eq!(whole.chapters.len(), lab.story_view().chapters.len());

@@ -186,7 +186,14 @@ pub(in crate::app) fn story_view(
                     {whole}
                 />
             } else {
-                <Story controls={controls.clone()} {pictures} {whole} {sandbox} {counts} {has_view_row} />
+                <Story
+                    controls={controls.clone()}
+                    {pictures}
+                    {whole}
+                    {sandbox}
+                    {counts}
+                    {has_view_row}
+                />
             }
             { screen.notice() }
             { spoken }

@@ -84,7 +84,8 @@ impl PageSession {
         self.place.ui.view() == "full" && self.place.picture == ServerDisplay::Stage
     }
 
-    /// A task, a map and an experiment need more than the stage, so they are shown as in any other frame.
+    /// A task, a map and an experiment need more than the stage, so they are shown as in any other
+    /// frame.
     pub(super) fn shows_figure(&self) -> bool {
         let lab = self.lab.borrow();
         self.place.is_figure

@@ -135,6 +135,7 @@ fn Sheets(props: &Props) -> Html {
     let (shown, lang) = (&props.experiment, props.context.lang);
     let calls = [use_state(|| 0_u32), use_state(|| 0_u32)];
     let nodes = [use_sheet(*calls[0]), use_sheet(*calls[1])];
+    let script = [Node::CodeBlock(shown.script.to_string())];
     let sheet = |index: usize, id: &'static str, word: Word, content: Html| {
         html! {
             <>
@@ -159,7 +160,7 @@ fn Sheets(props: &Props) -> Html {
             { sheet(0, "table", Word::Table, table(lang, shown)) }
             // The host of a code block shows the script itself.
             if !host::is_code_block() {
-                { sheet(1, "script", Word::Script, formatted(&[Node::CodeBlock(shown.script.to_string())])) }
+                { sheet(1, "script", Word::Script, formatted(&script)) }
             }
         </>
     }

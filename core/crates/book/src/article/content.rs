@@ -67,7 +67,8 @@ pub(crate) struct Chapter {
     pub(crate) names: Names,
     /// The map that the question predicts. It is folded away like the replies.
     pub(crate) predicted_map: Option<HandoutMap>,
-    /// The experiment that takes the place of the picture. It follows the question, if there is one.
+    /// The experiment that takes the place of the picture. It follows the question, if there is
+    /// one.
     pub(crate) plot: Option<LazyPlot>,
     /// The last moves that lead here. Beside a question there are none, as they may hint at the
     /// answer.

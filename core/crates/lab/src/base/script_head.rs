@@ -9,7 +9,10 @@ pub(crate) fn verb_of(line: &str) -> Option<String> {
 }
 
 /// The values of the comments with this key, each with the index of its line.
-pub(crate) fn values<'a>(script: &'a str, key: &'static str) -> impl Iterator<Item = (usize, &'a str)> {
+pub(crate) fn values<'a>(
+    script: &'a str,
+    key: &'static str,
+) -> impl Iterator<Item = (usize, &'a str)> {
     let lines = script.trim_start_matches('\u{feff}').lines();
     let head = lines.take_while(|line| verb_of(line).is_none_or(|verb| verb == "zablab"));
     head.enumerate().filter_map(move |(index, line)| {

@@ -34,7 +34,8 @@ impl<'a> Comment<'a> {
 
     /// The first `# measure:` that names a measure, if only nearly, or is a list of single words.
     pub(super) fn measure(script: &'a str) -> Option<Self> {
-        Self::all(script, "measure").find(|it| {
+        let mut all = Self::all(script, "measure").chain(Self::all(script, "measures"));
+        all.find(|it| {
             let mut parts = it.text.split(COMMAS).map(str::trim);
             words(it.text).next().and_then(measure_named).is_some()
                 || parts
@@ -125,7 +126,11 @@ impl<'a> Comment<'a> {
 
     fn expected(self, what: Text, found: Option<&str>, known: &[&str]) -> ScriptError {
         let found = found.filter(|it| !it.is_empty());
-        let meant = found.and_then(|it| nearest(&it.to_ascii_lowercase(), known.iter().copied()));
+        // ZooKeeper's own names are often longer than ours, as `tickTime` is.
+        let meant = found.map(str::to_ascii_lowercase).and_then(|found| {
+            let mut known = known.iter().copied();
+            nearest(&found, known.clone()).or_else(|| known.find(|it| found.starts_with(it)))
+        });
         self.error(Problem::Expected {
             what,
             found: found.map(|it| it.chars().take(40).collect()),

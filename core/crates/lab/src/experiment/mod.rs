@@ -1,4 +1,5 @@
-//! An experiment plays one script with several values of one number, and counts what each run costs.
+//! An experiment plays one script with several values of one number, and counts what each run
+//! costs.
 //!
 //! ```text
 //!   script ─► Experiment ─► Variant ─► Sweep ─► Results

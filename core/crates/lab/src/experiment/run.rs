@@ -5,7 +5,8 @@ use std::sync::Arc;
 use zablab_script::scenario::ast::Line;
 use zablab_script::scenario::{Images, Options, Progress, Runner, Witness};
 use zablab_sim::history::Timeline;
-use zablab_sim::world::Step;
+use zablab_sim::world::recipe::RecipeState;
+use zablab_sim::world::{Client, Recipe, Step};
 use zablab_store::base::{Instant, Text};
 use zablab_view::experiment::{Measure, RunResult, Tally};
 
@@ -96,6 +97,11 @@ impl CountedRun {
 /// A loss breaks guarantees. If losses are counted, failing for that would leave only the zeros.
 fn failure(runner: &Runner, end: &Progress, counts_losses: bool) -> Option<Text> {
     let check = runner.checks().iter().find(|it| !it.ok);
+    let has_given_up = |it: &&Client| {
+        it.recipe().is_some_and(|it| {
+            matches!(it.recipe, Recipe::Write { .. }) && it.standing.state == RecipeState::Failed
+        })
+    };
     let (line, why) = match (check, end) {
         (Some(check), _) => (
             check.at.line,
@@ -105,6 +111,15 @@ fn failure(runner: &Runner, end: &Progress, counts_losses: bool) -> Option<Text>
             ),
         ),
         (None, Progress::Failed(error)) => (error.at.line, error.problem.text()),
+        // A writer that has given up would hide the rest of an outage.
+        (None, _) if let Some(client) = runner.world().clients().iter().find(has_given_up) => {
+            return Some(text!(
+                "The recipe of client {name} gets an error and gives up. Does the parent of its \
+                 znode exist?",
+                "客户端 {name} 的 recipe 遇到错误，已经放弃。它的 znode 有父节点吗？";
+                name = client.name
+            ));
+        }
         (None, _) if counts_losses => return None,
         (None, _) => {
             let name = runner.unforeseen().first()?.name();
@@ -115,5 +130,7 @@ fn failure(runner: &Runner, end: &Progress, counts_losses: bool) -> Option<Text>
             ));
         }
     };
-    Some(text!("Line {line}: {why}.", "第 {line} 行：{why}。"; line, why = why.without_stop()))
+    Some(text!(
+        "Line {line} of its script: {why}.", "脚本第 {line} 行：{why}。";
+        line, why = why.without_stop()))
 }

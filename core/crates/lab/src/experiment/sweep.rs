@@ -1,4 +1,5 @@
-//! Plays the runs of an experiment in slices, and round by round, so that a whole curve appears early.
+//! Plays the runs of an experiment in slices, and round by round, so that a whole curve appears
+//! early.
 
 use zablab_script::scenario::{Images, Program, Progress, Runner, print};
 use zablab_view::experiment::{RUNS, Results, RunResult};

@@ -26,7 +26,8 @@ impl Variant {
             set_up_end: set_up_end(&program),
             program,
         };
-        // A run is printed with each `repeat` written out, and must still fit the limits of a script.
+        // A run is printed with each `repeat` written out, and must still fit the limits of a
+        // script.
         let printed = print::program(&variant.program_of(RUNS - 1));
         parse(&printed).map_err(|it| ScriptError::new(FIRST_LINE, it.problem))?;
         Ok(variant)
@@ -40,7 +41,8 @@ impl Variant {
             .count()
     }
 
-    /// The index of the line from which a run is watched: its first fault, or the line after its `reseed`.
+    /// The index of the line from which a run is watched: its first fault, or the line after its
+    /// `reseed`.
     pub(super) fn watched_line(&self) -> usize {
         let is_fault = |it: &Action| matches!(it, Action::Perform(it) if it.class().is_fault());
         let fault = self

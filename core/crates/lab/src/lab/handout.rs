@@ -121,7 +121,8 @@ impl Handout {
         Some(Self::collect(Storyboard::of(&lab), answered))
     }
 
-    /// `answered` is the number of graded questions that the reader has answered or skipped, or `None` if answers are not scored.
+    /// `answered` is the number of graded questions that the reader has answered or skipped, or
+    /// `None` if answers are not scored.
     fn collect(mut board: Storyboard, answered: Option<usize>) -> Self {
         let (mut handout, player) = (Self::default(), &mut board.lab.player);
         let main = player.run.branch().whole();

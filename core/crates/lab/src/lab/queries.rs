@@ -291,7 +291,8 @@ impl Lab {
         self.player.place().is_asking()
     }
 
-    /// Returns the chapter of each closed graded question, with whether the answer was right, or `None` if it was skipped.
+    /// Returns the chapter of each closed graded question, with whether the answer was right, or
+    /// `None` if it was skipped.
     pub fn results(&self) -> Vec<(&str, Option<bool>)> {
         self.player.reader.results()
     }
@@ -299,10 +300,12 @@ impl Lab {
     /// Returns the chapter of each answered graded question, with the index of the chosen answer.
     pub fn chosen_answers(&self) -> Vec<(&str, usize)> {
         let reader = &self.player.reader;
-        let chosen = reader.graded_questions().filter_map(|it| match reader.given(it)? {
-            Given::Answer(at) => Some((it.at.as_str(), at)),
-            Given::Skipped => None,
-        });
+        let chosen = reader
+            .graded_questions()
+            .filter_map(|it| match reader.given(it)? {
+                Given::Answer(at) => Some((it.at.as_str(), at)),
+                Given::Skipped => None,
+            });
         chosen.collect()
     }
 

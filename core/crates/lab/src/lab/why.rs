@@ -74,7 +74,8 @@ impl Lab {
         self.settle();
     }
 
-    /// Whether a graded question of the lesson has no answer yet. An explanation could give it away.
+    /// Whether a graded question of the lesson has no answer yet. An explanation could give it
+    /// away.
     pub fn has_unanswered_question(&self) -> bool {
         let reader = &self.player.reader;
         reader

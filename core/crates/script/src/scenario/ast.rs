@@ -49,7 +49,8 @@ pub enum Action {
     },
     /// Lets this much simulated time pass.
     Run(Duration),
-    /// `run 2s..4s`: lets the middle of the range pass. An experiment spreads its runs over the range.
+    /// `run 2s..4s`: lets the middle of the range pass. An experiment spreads its runs over the
+    /// range.
     RunBetween(Range),
     /// Runs this many events.
     Step(u64),

@@ -64,7 +64,8 @@ pub fn live_strip(strip: &WriteStrip, size: (u32, u32), lang: Lang) -> LiveStrip
     }
     ruler.draw(&mut sheet, &marks(strip, ruler.width, lang), 0.0..38.0);
     let mut name = text!(
-        "Confirmed writes in the last 20 seconds: {count}. Outages: {gaps}.", "最近 20 秒内确认了 {count} 次写入，中断 {gaps} 次。";
+        "Confirmed writes in the last 20 seconds: {count}. Outages: {gaps}.",
+        "最近 20 秒内确认了 {count} 次写入，中断 {gaps} 次。";
         count = strip.ticks.len(), gaps = strip.gaps.len()
     );
     for (count, _) in gone.iter().flatten() {

@@ -129,7 +129,8 @@ impl Results {
         let (mut remarks, rounds) = (Vec::new(), self.rounds());
         if self.is_cut_short {
             remarks.push(text!(
-                "The experiment was cut short after {rounds} of {all} runs per value. Shorten the script, or use fewer values.",
+                "The experiment was cut short after {rounds} of {all} runs per value. Shorten the \
+                 script, or use fewer values.",
                 "计算量超过上限，每个取值只运行了 {rounds}/{all} 次。请缩短脚本，或减少取值。";
                 rounds, all = RUNS
             ));
@@ -141,6 +142,16 @@ impl Results {
                 "The means leave out the runs that failed: {failed} of {all}.",
                 "{all} 次运行中有 {failed} 次失败，没有计入平均值。";
                 failed, all = rounds * values.len()
+            ));
+        }
+        let is_unfinished =
+            |it: &RunResult| it.failure.is_none() && it.tally.is_outage_unfinished(&it.span);
+        let mut runs = self.runs.iter().flatten();
+        if self.measures.contains(&Measure::Outage) && runs.any(is_unfinished) {
+            remarks.push(text!(
+                "Some outages last longer than shown, because the writer stops first. Let it run \
+                 longer.",
+                "有些中断还没结束，写入就停了，实际时长比图上的长。请让它多运行一段时间。"
             ));
         }
         for (index, measure) in self.measures.iter().enumerate() {

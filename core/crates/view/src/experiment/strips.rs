@@ -35,7 +35,10 @@ pub(super) fn draw_all(sheet: &mut Sheet, shown: &Shown<'_>, place: Area) {
     };
     let heading = match shown.chosen {
         Some((_, run)) => {
-            text!("What happens in run {run} of {all}", "第 {run} 次运行的经过（共 {all} 次）"; run = run + 1, all = RUNS)
+            text!(
+                "What happens in run {run} of {all}", "第 {run} 次运行的经过（共 {all} 次）";
+                run = run + 1, all = RUNS
+            )
         }
         None => text!("A typical run at each value", "每个取值的一次典型运行"),
     };

@@ -34,7 +34,8 @@ pub struct ExperimentOptions {
     #[arg(long, value_name = "A,B")]
     pub measure: Option<String>,
     /// Print the script of one run, such as 100:6, instead of the table
-    #[arg(long, value_name = "VALUE:RUN", value_parser = run, conflicts_with_all = ["csv", "json", "out"])]
+    #[arg(long, value_name = "VALUE:RUN", value_parser = run)]
+    #[arg(conflicts_with_all = ["csv", "json", "out"])]
     pub run: Option<(String, usize)>,
     /// Also draw the plot into this file
     #[arg(long, value_name = "FILE.svg")]

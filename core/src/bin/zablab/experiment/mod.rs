@@ -1,4 +1,5 @@
-//! `zablab experiment`: plays a script with several values of one number, and prints what it counts.
+//! `zablab experiment`: plays a script with several values of one number, and prints what it
+//! counts.
 
 mod rows;
 mod table;

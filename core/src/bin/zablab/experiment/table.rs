@@ -81,6 +81,9 @@ fn failures(results: &Results) -> impl Iterator<Item = Text> {
     (results.values.iter().zip(&results.runs)).filter_map(|(value, runs)| {
         let mut numbered = (1..).zip(runs);
         let (run, why) = numbered.find_map(|(run, it)| Some((run, it.failure.as_ref()?)))?;
-        Some(text!("--run {value}:{run} fails. {why}", "--run {value}:{run} 失败。{why}"; value, run, why))
+        Some(text!(
+            "--run {value}:{run} fails. {why}", "--run {value}:{run} 失败。{why}";
+            value, run, why
+        ))
     })
 }

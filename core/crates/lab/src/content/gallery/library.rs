@@ -4,7 +4,8 @@
 //! that feature, and fills its library from the files that `cargo xtask lessons` writes. Each file is a series of lessons, and
 //! each lesson has three parts that begin with a form feed: its id, its Markdown, and its translation.
 //!
-//! `index.txt` holds every lesson up to its first chapter, and the heading and block of its experiment.
+//! `index.txt` holds every lesson up to its first chapter, and the heading and block of its
+//! experiment.
 //! `ID.txt` holds one lesson, plus the version with the bug fixed if the
 //! lesson shows a ZooKeeper bug. `all.txt` holds every lesson in full, for a page that is saved as one file.
 //! It ends with the common questions, in the same three parts.

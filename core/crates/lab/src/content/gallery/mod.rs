@@ -52,7 +52,8 @@ pub enum Badge {
 }
 
 impl Card {
-    /// Reads only the text before the first chapter and the block of an experiment, so that the page can list lessons which it has not fetched.
+    /// Reads only the text before the first chapter and the block of an experiment, so that the
+    /// page can list lessons which it has not fetched.
     pub(crate) fn read(id: &str, texts: [&str; 2]) -> Self {
         let [head, translation] = texts.map(FrontMatter::read);
         let number = |key| head.setting(key).parse().ok();

@@ -90,7 +90,8 @@ fn cannot_run(why: Text) -> Text {
 
 pub(super) fn misplaced() -> Text {
     text!(
-        "This experiment is ignored. A ## chapter can have one experiment or one map, above its questions.",
+        "This experiment is ignored. A ## chapter can have one experiment or one map, above its \
+         questions.",
         "这个实验被忽略了。每个 ## 章节最多一个实验或一张故障图，须写在问题之前。"
     )
 }
@@ -119,7 +120,9 @@ impl Assembly {
                     .is_none_or(|own| own + 1 == results.values.len())
                 {
                     self.advice.warn(*line, text!(
-                        "Students see the whole plot before they answer. If they should predict a part, give the script one of the first values: those after it stay hidden.",
+                        "Students see the whole plot before they answer. If they should predict a \
+                         part, give the script one of the first values: those after it stay \
+                         hidden.",
                         "学生作答前就能看到整张图。要让他们先预测，请把脚本里的值改成靠前的某个取值，它后面的取值会先隐藏。"
                     ));
                 }

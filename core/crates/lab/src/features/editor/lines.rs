@@ -71,7 +71,8 @@ fn units(text: &str) -> u32 {
 pub(super) struct LessonLines {
     texts: Vec<String>,
     kinds: Vec<LineRole>,
-    /// The code blocks that the check reads besides the script: maps, experiments, the task and its solution.
+    /// The code blocks that the check reads besides the script: maps, experiments, the task and its
+    /// solution.
     checked_blocks: Vec<Range<u32>>,
     maps: Vec<Range<u32>>,
     /// The first line of the first `task` block.

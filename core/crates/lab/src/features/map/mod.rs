@@ -40,6 +40,8 @@ pub(crate) struct Maps {
     experiment: Option<Box<OpenExperiment>>,
     /// An experiment that the reader has left, so that it need not be run again when they return.
     left_experiment: Option<Box<OpenExperiment>>,
+    /// The last script that turned out to be no experiment, so that it is not read for each frame.
+    plain_script: Option<Arc<str>>,
     awaited: Option<AwaitedRun>,
     watched: Option<WatchedRun>,
 }
@@ -329,10 +331,11 @@ impl Maps {
         let Some((script, block)) = wanted else {
             return;
         };
-        if self.experiment.is_none() {
+        if self.experiment.is_none() && self.plain_script.as_ref() != Some(script) {
             self.experiment = (self.left_experiment.take_if(|it| is_wanted(it))).or_else(|| {
                 OpenExperiment::new(script, block, || imports.images(&player.run)).map(Box::new)
             });
+            self.plain_script = self.experiment.is_none().then(|| Arc::clone(script));
         }
         if let Some((experiment, block)) = self.experiment.as_mut().zip(block) {
             experiment.follow(block, player.reader.open_question(&block.chapter).is_some());

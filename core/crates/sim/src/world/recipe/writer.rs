@@ -1,7 +1,7 @@
 //! The steady writer: a client that writes the next number to one znode at even intervals.
 //!
-//! By default it writes four times a second, and skips a turn while a request is outstanding. With a
-//! rate it does not wait for replies, so that a slow ensemble does not lessen the load.
+//! By default it writes four times a second, and skips a turn while a request is outstanding. With
+//! a rate it does not wait for replies, so that a slow ensemble does not lessen the load.
 //!
 //! It never repeats a write whose outcome is unknown, so each number is sent once. It owns no
 //! ephemeral znode, which is why it alone can go on with a new session after an expiry.

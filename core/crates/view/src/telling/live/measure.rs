@@ -65,7 +65,7 @@ impl Measure {
             Self::Messages => sentence!("messages per write", "条消息（每次写入）"),
             Self::Replayed => sentence!("records replayed", "条记录需要重放"),
             Self::Snapshots => sentence!("snapshots per 100 writes", "个快照（每 100 次写入）"),
-            Self::Outage => sentence!("longest outage", "最长的写入中断"),
+            Self::Outage => sentence!("longest outage, on average", "最长的写入中断（平均）"),
             Self::FalseAlarms => sentence!("false alarms per run", "次误判（每次运行）"),
             Self::Lost => sentence!("confirmed writes lost", "次已确认的写入丢失"),
         })
@@ -244,6 +244,10 @@ impl Tally {
                 "{server} takes {n} in {writes}.", "{writes} 次写入，{server} 共生成 {n} 个快照。";
                 server, n = counted(sums.snapshots, "snapshot"), writes
             ),
+            (Measure::Outage, _) if self.is_outage_unfinished(span) => text!(
+                "No write gets an OK for at least {amount}.", "写入至少中断了 {amount}。";
+                amount
+            ),
             (Measure::Outage, _) => {
                 text!("No write gets an OK for {amount}.", "写入最长中断了 {amount}。"; amount)
             }
@@ -267,7 +271,9 @@ impl Tally {
         let first = self.events.beyond(since).first();
         let since = first.map_or(span.end, |(_, it)| it.at.max(span.start));
         let mut freezes = self.freezes(&(since..span.end)).into_iter();
-        match freezes.rfind(|(server, _)| Some(*server) == leader) {
+        // Only a later OK shows that its followers have not left it meanwhile.
+        let last_ok = self.last_ok(u64::MAX).map(|(at, _)| at);
+        match freezes.rfind(|(server, it)| Some(*server) == leader && Some(it.end) < last_ok) {
             Some((server, freeze)) => text!(
                 "{server} is frozen for {time}, and stays the leader.",
                 "{server} 冻结了 {time}，仍然是 Leader。";
@@ -281,7 +287,8 @@ impl Tally {
     }
 }
 
-/// A number with its English noun. A Chinese sentence has the noun itself, because it needs no plural.
+/// A number with its English noun. A Chinese sentence has the noun itself, because it needs no
+/// plural.
 fn counted(n: u64, noun: &str) -> Text {
     let ending = if n == 1 { "" } else { "s" };
     Text::new(format!("{n} {noun}{ending}"), n.to_string())

@@ -103,8 +103,10 @@ pub struct Tally {
     /// The last established leader, or `None` once it has crashed.
     pub(super) leaders: Vec<(u64, Option<ServerId>)>,
     /// The fsyncs that have begun. Only those that count, which are of a log, have their time.
-    fsyncs: Vec<(u64, (ServerId, FsyncId, Option<Instant>))>,
+    fsyncs: Vec<(u64, Fsync)>,
 }
+
+type Fsync = (ServerId, FsyncId, Option<Instant>);
 
 /// The first client that runs the recipe `write`.
 pub fn steady_writer(world: &World) -> Option<&Client> {
@@ -365,14 +367,24 @@ impl Tally {
         gaps
     }
 
+    /// Whether the longest outage ends only because the writer stops or the run ends.
+    pub fn is_outage_unfinished(&self, span: &Range<Instant>) -> bool {
+        let outages = self.outages(span).into_iter();
+        let longest = outages.max_by_key(|it| it.end.since(it.start));
+        longest.is_some_and(|it| {
+            let mut at_end = self.events(&(it.end..it.end));
+            !at_end.any(|it| matches!(it.kind, TallyKind::Ok { .. }))
+        })
+    }
+
     /// The freezes that begin within `span`.
     pub fn freezes(&self, span: &Range<Instant>) -> Vec<(ServerId, Range<Instant>)> {
         let (mut events, mut freezes) = (self.events(span), Vec::new());
         while let Some(event) = events.next() {
             if let TallyKind::Frozen { server: frozen } = event.kind {
                 let end = events.clone().find(|it| {
-                    matches!(it.kind, TallyKind::Resumed { server } | TallyKind::Crash { server, .. }
-                        if server == frozen)
+                    use TallyKind::{Crash, Resumed};
+                    matches!(it.kind, Resumed { server } | Crash { server, .. } if server == frozen)
                 });
                 freezes.push((frozen, event.at..end.map_or(span.end, |it| it.at)));
             }
