@@ -81,11 +81,19 @@ fn durable_snapshot(disk: &Disk, tmp: bool) -> Zxid {
 /// Every record after `base` that can be read, up to the first damage.
 fn read_log(disk: &Disk, base: Zxid) -> Vec<SurveyedRecord> {
     let found = scan::records(disk, base.next(), LastLog::MayBeTorn).map_while(Result::ok);
-    found
-        .map(|f| SurveyedRecord {
-            durable: disk.name_is_durable(&f.file)
-                && disk.file(&f.file).is_some_and(|d| d.durable_end() >= f.end),
-            record: f.record,
-        })
-        .collect()
+    // Finding the end of a file's durable data may pass over the whole file, so it is done once.
+    let (mut name, mut durable_end) = (None, 0);
+    let surveyed = found.map(|found| {
+        if name.as_ref() != Some(&found.file) {
+            let file = disk.file(&found.file);
+            let file = file.filter(|_| disk.name_is_durable(&found.file));
+            durable_end = file.map_or(0, |it| it.durable_end());
+            name = Some(found.file);
+        }
+        SurveyedRecord {
+            durable: durable_end >= found.end,
+            record: found.record,
+        }
+    });
+    surveyed.collect()
 }

@@ -546,7 +546,7 @@ impl<'a> FileRef<'a> {
         let end = self.0.durable.data_end();
         // A bit that flips among the preallocated zeros is durable data too, but the records that
         // are then written before it are not.
-        match self.pending_bytes() > 0 && end <= self.data_end() {
+        match self.0.has_pending() && end <= self.data_end() {
             true => end.min(self.0.seen.same_until(&self.0.durable)),
             false => end,
         }
