@@ -24,7 +24,7 @@ fn blocks(id: &str, extension: &str) -> Vec<String> {
     let fenced = text.split("```").skip(1).step_by(2);
     let shell = fenced.filter_map(|block| match block.split_once(['\n', ' ']) {
         Some(("sh", code)) => Some(code.to_owned()),
-        Some(("lesson" | "map" | "task" | "write" | "zab", _)) => None,
+        Some(("experiment" | "lesson" | "map" | "task" | "write" | "zab", _)) => None,
         Some(("java" | "properties" | "python", _)) => None,
         _ => panic!("{id}.{extension}: commands belong in an `sh` block:\n{block}"),
     });

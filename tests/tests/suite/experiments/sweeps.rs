@@ -105,7 +105,7 @@ fn a_failed_run_is_kept_with_its_reason_and_left_out_of_the_mean() {
     assert_eq!(results.runs[1][0].values, [Some(13.0)]);
     let why = &results.sentence(1, 0)[1].en;
     assert!(
-        why.starts_with("Line 9: “expect leader 3” does not hold: "),
+        why.starts_with("Line 9 of its script: “expect leader 3” does not hold: "),
         "{why}"
     );
     assert!(results.remarks()[0].en.ends_with("11 of 22."));
