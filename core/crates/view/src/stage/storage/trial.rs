@@ -165,7 +165,10 @@ impl<'a> TrialInput<'a> {
         let findings = recovery.report.iter().rev();
         let findings = findings.take_while(|it| !matches!(it, Finding::SnapshotLoaded { .. }));
         let flaw = findings.clone().find_map(|it| match it {
-            Finding::SnapshotDigestNeverMet { zxid } if !zxid.is_epoch_start() => {
+            // No record has the zxid of an epoch's start, so a replay can only pass it.
+            Finding::SnapshotDigestNeverMet { zxid }
+                if !zxid.is_epoch_start() || reached < *zxid =>
+            {
                 Some(Obstacle::FuzzyRange)
             }
             Finding::DigestMismatch { .. } => Some(Obstacle::WrongDigest),
