@@ -82,9 +82,19 @@ impl MoveToSum<'_> {
             (_, MoveEvent::Start) if kind != EpisodeKind::Restart => return None,
             // A large SNAP is on its way long before it begins the next phase.
             (Some(EpisodePhase::Discovery), MoveEvent::CatchUp) => EpisodePhase::Synchronization,
+            (Some(EpisodePhase::Detection), _) if !self.had_acting_leader() => {
+                return Some(PlaySummary::LeaderOut);
+            }
             (Some(phase), _) => phase,
         };
         Some(PlaySummary::Phase(kind, phase))
+    }
+
+    fn had_acting_leader(&self) -> bool {
+        let mut servers = self.before.servers();
+        servers.any(|(it, _)| {
+            matches!(it.role, ShownRole::Leader | ShownRole::Elected) && !it.is_frozen
+        })
     }
 
     fn is_unusual(&self, own: Option<EpisodeKind>) -> bool {

@@ -1,9 +1,9 @@
 //! The names of episodes and phases.
 
 use zablab_store::base::Text;
-use zablab_store::phrase::{Phrase, ToPhrase};
+use zablab_store::phrase::ToPhrase;
 
-use super::caption::NAMED_MAX;
+use super::names::{NAMED_MAX, listed};
 use crate::facts::episodes::{Episode, EpisodeKind, EpisodePhase, OtherEvent};
 
 impl EpisodeKind {
@@ -87,22 +87,25 @@ impl Episode {
     /// The name with the servers and the attempt, as far as they are known after `steps` steps.
     pub fn title(&self, steps: u64) -> Text {
         use OtherEvent::{Crash, Pause, Snapshot, Start};
-        let (name, servers) = (self.kind.name(), self.at(steps).servers);
+        let (name, state) = (self.kind.name(), self.at(steps));
+        let servers = &state.servers;
         let is_of_servers = matches!(
             self.kind,
             EpisodeKind::Rejoin
                 | EpisodeKind::Restart
                 | EpisodeKind::Other(Crash | Pause | Snapshot | Start)
         );
-        let title = match &servers[..] {
-            _ if !is_of_servers => name,
-            [] => name,
-            [only] => text!("{name} of {only}", "{only} {name}"; name, only),
-            [others @ .., last] if servers.len() <= NAMED_MAX => text!(
-                "{name} of {others} and {last}", "{others} 和 {last} {name}";
-                name, last, others = Phrase::list(others.iter().map(ToPhrase::phrase)).text()
-            ),
-            _ => text!("{name} of {n} servers", "{n} 台服务器{name}"; name, n = servers.len()),
+        let who = match servers.len() {
+            ..=NAMED_MAX => listed(servers.iter().map(ToPhrase::phrase).collect()),
+            n => phrase!("{n} servers", "{n} 台服务器"; n),
+        };
+        let title = match (self.kind, state.phase, state.leader) {
+            _ if !is_of_servers || servers.is_empty() => name,
+            // Behind a partition, the search may never become a rejoin.
+            (EpisodeKind::Rejoin, Some(EpisodePhase::Election), None) => {
+                phrase!("{who} without a leader", "{who} 寻找 Leader"; who).text()
+            }
+            _ => phrase!("{name} of {who}", "{who} {name}"; name, who).text(),
         };
         match self.attempt {
             1 => title,

@@ -9,6 +9,8 @@ use crate::facts::episodes::{EpisodeKind, EpisodePhase};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PlaySummary {
     Phase(EpisodeKind, EpisodePhase),
+    /// The detection of a failover in which no server acts as the leader any more.
+    LeaderOut,
     /// A move that sums up whole writes.
     Writes,
     /// A move that sums up an election and what follows it.
@@ -24,7 +26,11 @@ impl PlaySummary {
     pub(crate) fn sentence(self, is_plain: bool, asks: bool) -> Option<Text> {
         let (en, zh) = match self {
             // That the leader has lost its quorum is a conclusion, which a question may ask for.
-            Self::Phase(_, EpisodePhase::Detection) if asks => return None,
+            Self::Phase(_, EpisodePhase::Detection) | Self::LeaderOut if asks => return None,
+            Self::LeaderOut => (
+                "The leader is out of action. Noticing that takes time.",
+                "Leader 已停止工作，察觉需要时间。",
+            ),
             Self::Phase(_, phase) if is_plain && let Some(plain) = plain(phase) => plain,
             Self::Phase(_, EpisodePhase::LogAndAck) if asks => (
                 "Servers add the write to their logs.",

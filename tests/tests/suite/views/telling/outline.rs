@@ -269,6 +269,21 @@ fn a_failover_has_the_same_phases_with_any_number_of_servers() {
 }
 
 #[test]
+fn servers_behind_a_partition_rejoin_only_after_its_repair() {
+    let told = headings(5, "partition 3,4,5 1,2\nrun 6s\nheal\nrun 3s");
+    let (split, healed) = told.split_once("# Repair").expect("it has a heading");
+    assert!(split.contains("# S1 and S2 without a leader"), "{told}");
+    assert!(!split.contains("Rejoin"), "{told}");
+    assert!(healed.contains("# Rejoin of S1 and S2"), "{told}");
+}
+
+#[test]
+fn a_heading_counts_only_the_writes_that_its_move_proposes() {
+    let told = headings(3, "repeat 3 {\na create /n$i\nuntil reply a\n}");
+    assert!(told.ends_with("Reply # Write # Write"), "{told}");
+}
+
+#[test]
 fn each_activity_has_the_phases_of_the_textbook() {
     let script = "a create /x\nuntil quiet\na get /x\nuntil quiet\ncrash 2 process\nrun 1s\n\
         restart 2\nrun 1s\nbackup full from=2 as=b rate=1K\nrun 9s\nrestore b to=1,2,3\nrun 100ms";
@@ -349,7 +364,8 @@ fn an_expiry_that_kills_the_leader_tells_of_its_death() {
         "{SET_UP}crash 3 process at=before-write\nexpire a\nrun 1s"
     ));
     let text = moves::outlined_transcript(runner.timeline(), Lang::En);
-    assert!(text.contains("expire. The process of S3 dies"), "{text}");
+    let tells_both = |line: &str| line.contains("made to expire.") && line.contains("S3 dies");
+    assert!(text.lines().any(tells_both), "{text}");
 }
 
 #[test]

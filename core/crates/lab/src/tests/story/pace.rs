@@ -69,7 +69,7 @@ fn a_failover_waits_for_its_fault_and_for_nothing_else() {
     assert_eq!(
         sentences(phases)[..5],
         [
-            "The leader has lost its quorum. Noticing that takes time.",
+            "The leader is out of action. Noticing that takes time.",
             "Servers without a leader send their votes.",
             "Followers and their chosen leader compare epochs.",
             "The leader brings its followers’ logs into line.",

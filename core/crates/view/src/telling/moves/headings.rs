@@ -1,9 +1,9 @@
 //! The headings of episodes and phases in a printed list of moves.
 
-use zablab_store::base::{Lang, Order};
+use zablab_store::base::Lang;
 
 use super::{Move, MoveKind};
-use crate::facts::episodes::{EpisodeKind, Episodes};
+use crate::facts::episodes::{EpisodeKind, EpisodePhase, Episodes};
 use crate::words::episode::writes;
 
 /// For each move, the lines that stand above it. The first `set_up` steps have one heading.
@@ -14,7 +14,7 @@ pub(super) fn of<'a>(
     lang: Lang,
 ) -> impl Iterator<Item = String> + 'a {
     let mut last: Option<(Option<usize>, Option<_>)> = None;
-    moves.iter().map(move |current| {
+    moves.iter().enumerate().map(move |(at, current)| {
         let place = current.place;
         let shown = place.shown.filter(|_| place.known > set_up);
         let Some((id, phase)) = shown else {
@@ -32,13 +32,17 @@ pub(super) fn of<'a>(
         let mut lines = String::new();
         let is_new = last.is_none_or(|(before, _)| before != first);
         if is_new {
-            let owners = current.told.iter().filter_map(|step| episodes.owner(*step));
-            let mut folded =
-                Vec::from_iter(owners.filter(|it| episodes.all()[*it].kind == EpisodeKind::Write));
-            folded.order();
-            folded.dedup();
-            let title = match together().count().max(folded.len()) {
+            // The move may also hold the last steps of an earlier write.
+            let entered = current.told.iter().flat_map(|step| episodes.entered(*step));
+            let proposed = entered.filter(|it| it.1 == EpisodePhase::Proposal).count();
+            let title = match together().count().max(proposed) {
                 count @ 2.. if is_write => writes(count),
+                // A server that is cut off rejoins only under a later heading, if at all.
+                _ if episode.kind == EpisodeKind::Rejoin => {
+                    let places = moves[at..].iter().map(|it| it.place);
+                    let below = places.take_while(|it| it.shown.is_some_and(|it| it.0 == id));
+                    episode.title(below.last().unwrap_or(place).known)
+                }
                 _ => episode.title(u64::MAX),
             };
             lines += &format!("# {}\n", title.get(lang));
