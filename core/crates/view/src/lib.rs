@@ -32,7 +32,7 @@ pub use facts::incidents;
 pub use facts::members::machines;
 pub use facts::servers::log_index::LogIndex;
 pub use facts::servers::{cover, log_index, past_decisions};
-pub use facts::writes;
+pub use facts::{watching, writes};
 pub use panels::clients::followed;
 pub use panels::full_view::build::FrameInput;
 pub use panels::full_view::frame::Frame;

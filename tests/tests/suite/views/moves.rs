@@ -104,6 +104,18 @@ fn a_message_that_is_late_is_not_gathered_with_those_on_time() {
     );
 }
 
+#[test]
+fn a_request_that_is_told_in_full_detail_keeps_its_watch() {
+    let script = "until quiet\nclient a server=1\nuntil quiet\na ls / watch\nuntil quiet";
+    let runner = scripts::run(parse(script).expect("it is valid"), |_, _| {});
+    let moves = moves::of(runner.timeline());
+    let [.., request, reply] = &moves[..] else {
+        panic!("{moves:?}");
+    };
+    assert!(request.line.en.contains("getChildren / with a watch"));
+    assert!(reply.line.en.ends_with("A watch is set."));
+}
+
 fn check(timeline: &Timeline) -> Result<(), String> {
     keep_the_rules(&moves::of(timeline), timeline, &timeline.recording().beats)
 }

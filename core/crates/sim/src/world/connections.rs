@@ -261,7 +261,11 @@ impl World {
             self.lose_line(id, outcomes);
             return;
         }
+        let now = self.now;
         let client = self.client_mut(id);
+        if client.session != session {
+            client.sessions_begun.push(now);
+        }
         client.session = session;
         client.password = password;
         client.timeout_ms = timeout_ms;

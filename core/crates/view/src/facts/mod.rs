@@ -13,6 +13,7 @@ pub(crate) mod servers;
 pub(crate) mod service;
 mod step;
 pub(crate) mod votes;
+pub mod watching;
 pub mod why;
 pub mod writes;
 mod znode_changes;

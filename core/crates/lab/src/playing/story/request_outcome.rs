@@ -6,6 +6,7 @@ use zablab_store::model::{ErrorCode, Request};
 use zablab_store::phrase::Phrase;
 use zablab_view::caption;
 use zablab_view::outcome::Service;
+use zablab_view::watching::sets_watch;
 
 use crate::base::client_log::ClientEvent;
 use crate::base::zkcli;
@@ -70,7 +71,13 @@ pub(super) fn request_outcome(player: &Player, is_wanted: bool) -> Option<Vec<Ph
             )),
         ),
         _ if request.is_write() => (
-            phrase!("“{line}” is committed.", "“{line}”已提交。"; line),
+            match caption::deleted(request) {
+                Some(path) => phrase!(
+                    "“{line}” is committed, and has deleted {path}.",
+                    "“{line}”已提交，删除了 {path}。"; line, path
+                ),
+                None => phrase!("“{line}” is committed.", "“{line}”已提交。"; line),
+            },
             Some(
                 phrase!("{name} has its OK from {server}.", "{name}收到了 {server} 的成功响应。"; name, server),
             ),
@@ -81,7 +88,12 @@ pub(super) fn request_outcome(player: &Player, is_wanted: bool) -> Option<Vec<Ph
                 .then(|| phrase!("It asked no other server.", "它没有询问其他服务器。")),
         ),
     };
-    let watch = watched_path(request, error).map(|path| phrase!("{name} has set a watch on {path}.", "{name}在 {path} 上注册了 Watcher。"; name, path));
+    let watch = match (sets_watch(request, error), request.path()) {
+        (Some(true), Some(path)) => Some(phrase!(
+            "{name} has set a watch on {path}.", "{name}在 {path} 上注册了 Watcher。"; name, path
+        )),
+        _ => caption::watch_result(request, error),
+    };
     let sentences = [Some(head), detail, watch, notifications(run, step)];
     Some(sentences.into_iter().flatten().collect())
 }
@@ -114,20 +126,6 @@ fn new_session(client: &Client) -> Option<Vec<Phrase>> {
         .filter(|_| client.state == ClientState::Connected)?;
     let head = phrase!("{name} has opened a session at {server}.", "{name}在 {server} 上建立了会话。"; name = Phrase::client(&client.name), server);
     Some(vec![head])
-}
-
-/// Only `exists` leaves a watch on a znode that is missing.
-fn watched_path(request: &Request, error: ErrorCode) -> Option<&str> {
-    match (request, error) {
-        (Request::Exists { watch: true, .. }, ErrorCode::Ok | ErrorCode::NoNode)
-        | (
-            Request::GetData { watch: true, .. }
-            | Request::GetChildren { watch: true, .. }
-            | Request::AddWatch { .. },
-            ErrorCode::Ok,
-        ) => request.path(),
-        _ => None,
-    }
 }
 
 fn notifications(run: &Run, since: u64) -> Option<Phrase> {

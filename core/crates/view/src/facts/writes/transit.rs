@@ -95,6 +95,11 @@ impl Writes<'_> {
         }
     }
 
+    /// Whether a message still carries this request, which no leader has proposed.
+    pub(crate) fn is_under_way(&self, id: WriteId) -> bool {
+        self.record(id).is_none() && self.before_proposal(id) == Fate::OnItsWay
+    }
+
     /// Whether a client has sent this write, and it was lost before any leader proposed it.
     pub(crate) fn is_never_proposed(&self, id: WriteId) -> bool {
         self.has_leader()

@@ -26,8 +26,9 @@ pub(super) fn newest_first(world: &World) -> Vec<(Zxid, &Request)> {
             {
                 (later.0, root) = (zxid, later_root);
             } else {
-                root = subtree(request);
-                if root.is_some() || matches!(request, Request::Delete { .. }) {
+                let deleted = caption::deleted(request);
+                root = deleted.filter(|_| matches!(request, Request::Multi(_)));
+                if deleted.is_some() {
                     all.push((zxid, request));
                 }
             }
@@ -38,24 +39,7 @@ pub(super) fn newest_first(world: &World) -> Vec<(Zxid, &Request)> {
     all
 }
 
-/// A request as the reader would have typed it.
-pub(super) fn name(request: &Request) -> String {
-    subtree(request).map_or_else(|| caption::request(request), |it| format!("deleteall {it}"))
-}
-
-/// The root of the subtree, if this is a multi that does nothing but delete one.
-fn subtree(request: &Request) -> Option<&str> {
-    let Request::Multi(ops) = request else {
-        return None;
-    };
-    ops.last()?.path().filter(|it| deletes_within(request, it))
-}
-
 fn deletes_within(request: &Request, root: &str) -> bool {
-    let is_within = |op: &Request| {
-        let rest = op.path().and_then(|it| it.strip_prefix(root));
-        matches!(op, Request::Delete { .. })
-            && rest.is_some_and(|it| it.is_empty() || it.starts_with('/'))
-    };
+    let is_within = |op| caption::deleted(op).is_some_and(|it| caption::is_within(it, root));
     matches!(request, Request::Multi(ops) if ops.iter().all(is_within))
 }

@@ -6,6 +6,7 @@ use super::operation::{BackupNames, Offer, Offers, backup_name};
 use super::{Citation, InspectContext, Inspection, deletions, words};
 use crate::facts::members::machines;
 use crate::panels::inspect::target::Target;
+use crate::words::caption;
 use crate::words::names::exactly;
 use zablab_sim::world::vault::{
     BackupKind, CopyOrder, CopyState, Declared, PolicyOrder, RATE, RestoreOrder, RestorePoint,
@@ -356,7 +357,7 @@ pub fn undone(declared: &Declared, world: &World) -> Text {
             "已返回成功的写入都还在。"
         ),
         1..=NAMED => {
-            let writes = Text::list(lost.map(|(_, it)| deletions::name(it)));
+            let writes = Text::list(lost.map(|(_, it)| caption::request(it)));
             text!("Given up: {writes}.", "放弃的写入：{writes}。"; writes)
         }
         all => {
@@ -401,7 +402,7 @@ fn restores(
     for (id, (zxid, request)) in BEFORE.into_iter().zip(own) {
         let label = text!(
             "Restore {shown} to just before {it}",
-            "用“{shown}”恢复到 {it} 之前"; shown, it = deletions::name(request)
+            "用“{shown}”恢复到 {it} 之前"; shown, it = caption::request(request)
         );
         all.push(offer(id, label, Some(Zxid(zxid.0 - 1))));
     }

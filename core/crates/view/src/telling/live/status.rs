@@ -165,7 +165,7 @@ fn catch_up(log: &LiveLog, steps: u64) -> Option<Text> {
             text!("It sent {server} the writes that it had missed (DIFF).", "Leader 把 {server} 缺少的事务补发给了它（DIFF）。"; server)
         }
         SyncMode::Trunc => {
-            text!("It told {server} to drop the writes that the leader lacks (TRUNC).", "Leader 让 {server} 截掉了多出来的事务（TRUNC）。"; server)
+            text!("It told {server} to drop the writes that the leader has not committed (TRUNC).", "Leader 让 {server} 截掉了多出来的事务（TRUNC）。"; server)
         }
         SyncMode::Snap => {
             text!("It sent {server} the whole tree (SNAP).", "Leader 把整棵数据树发给了 {server}（SNAP）。"; server)

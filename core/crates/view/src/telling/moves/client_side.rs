@@ -16,7 +16,7 @@ use crate::facts::episodes::{EpisodeKind, OtherEvent};
 use crate::facts::incidents::{Discard, FactTracker, Incident};
 use crate::facts::interrupts;
 use crate::facts::service::has_one_server;
-use crate::words::caption::{self, Caption, SubjectNames};
+use crate::words::caption::{self, Caption, SessionKind, SubjectNames};
 use crate::words::incident;
 use crate::words::text::znode::owner_of;
 use zablab_sim::history::{Timeline, classify};
@@ -33,7 +33,7 @@ const TOGETHER_MS: u64 = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum EventKind {
-    Connected,
+    Connected(SessionKind),
     Request,
     Commit,
     Reply,
@@ -168,14 +168,14 @@ pub fn client_news(timeline: &Timeline, span: Range<u64>) -> Vec<ClientNews> {
     all.retain(|it| {
         matches!(
             it.kind,
-            Connected | News | Notified(_) | Progress | Reply | Unanswered
+            Connected(_) | News | Notified(_) | Progress | Reply | Unanswered
         )
     });
     let mut all = folded(all, true, timeline.world());
     // A notification can overtake the reply to the write that caused it.
     if let Some(reply) = all
         .iter()
-        .position(|it| !matches!(it.kind, Notified(_) | Connected))
+        .position(|it| !matches!(it.kind, Notified(_) | Connected(_)))
     {
         all[..=reply].rotate_right(1);
     }
@@ -297,6 +297,8 @@ fn concerns_clients(incident: &Incident) -> bool {
         | Incident::TwoLeaders(_)
         | Incident::BackupStopped(_)
         | Incident::BackupStalled(_)
+        | Incident::Revived(_)
+        | Incident::TimeoutRestarted(..)
         | Incident::RestoreFailed(_) => true,
         Incident::RefusedAgain(_)
         | Incident::WatchesRenewed(..)
@@ -320,7 +322,7 @@ fn need(kind: &EventKind, step: &Step, said: &[Caption], unplanned: Unplanned<'_
         _ => false,
     };
     match (kind, interruption(said)) {
-        (EventKind::Connected, _) => Need::IfLast,
+        (EventKind::Connected(_), _) => Need::IfLast,
         (EventKind::News, _) if said.iter().any(only_disconnects) => {
             let mut news = said.iter().filter(|it| kind_of(it).is_some());
             match news.all(only_disconnects) {
@@ -415,17 +417,24 @@ fn described(
         return Some((kind, writer.map(|it| End::Client(it.id)), phrase));
     }
     if let Some((id, request)) = arriving_request(step) {
-        let phrase = phrase!("{client} sends {request}.", "{client}发送 {request}。"; client = name(id), request = caption::request(request));
+        let phrase = phrase!(
+            "{client} sends {request}.", "{client}发送 {request}。";
+            client = name(id), request = caption::request_in_full(request)
+        );
         return Some((EventKind::Request, Some(End::Client(id)), phrase));
     }
     let noticed = said.iter().rev().filter_map(|it| Some((kind_of(it)?, it)));
     let (kind, caption) = noticed.max_by_key(|(_, it)| it.weight())?;
-    Some((kind, step.actor.end(), caption.phrase()))
+    let phrase = match kind {
+        EventKind::Reply => caption::with_watch_result(caption.phrase(), step, world),
+        _ => caption.phrase(),
+    };
+    Some((kind, step.actor.end(), phrase))
 }
 
 fn kind_of(caption: &Caption) -> Option<EventKind> {
     Some(match caption {
-        Caption::Connected { .. } => EventKind::Connected,
+        Caption::Connected { kind, .. } => EventKind::Connected(*kind),
         Caption::Told { .. } | Caption::Exists { .. } => EventKind::Reply,
         Caption::Recipe { recipe, .. } if !matches!(recipe, Recipe::Write { .. }) => {
             EventKind::Progress
@@ -452,7 +461,7 @@ fn folded(way: Vec<Event>, is_detailed: bool, world: &World) -> Vec<Event> {
     let mut way = joined(way, world, &|it, next| {
         next.at.since(it.at).as_ms() <= TOGETHER_MS
             && match (&it.kind, &next.kind) {
-                (Connected | Notified(_) | EventKind::Incident, _) => it.kind == next.kind,
+                (Connected(_) | Notified(_) | EventKind::Incident, _) => it.kind == next.kind,
                 (EventKind::News, _) => [it.need, next.need] == [Need::UnlessFailover; 2],
                 (Request, Request) => !is_detailed,
                 (Request | Commit, Commit | Reply | Progress) => {
@@ -554,7 +563,11 @@ impl Event {
             EventKind::News if are_several => {
                 phrase!("{who} have lost their connections.", "{who}的连接都断了。"; who)
             }
-            EventKind::Connected if are_several => {
+            EventKind::Connected(SessionKind::Kept) if are_several => phrase!(
+                "{who} reconnect and keep their sessions.",
+                "{who}重连成功，都沿用原来的会话。"; who
+            ),
+            EventKind::Connected(_) if are_several => {
                 phrase!("{who} connect, each with its own session.", "{who}连上集群，各有各的会话。"; who)
             }
             EventKind::Request if are_several => {

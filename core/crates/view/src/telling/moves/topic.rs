@@ -120,10 +120,15 @@ impl MoveTopic {
             MoveSubject::Together(_, servers) => topic.servers.clone_from(servers),
             _ => {}
         }
+        if let Some(step) = first.filter(|_| kind != MoveKind::Folded) {
+            topic.name_reply(step, world);
+        }
         if let Some(request) = &facts.request {
             topic.add_names([request.word()].into_iter().chain(request.path()));
         }
-        topic.add_names(facts.proposed.split_whitespace());
+        if let Some(body) = facts.proposed.as_ref().map(|it| &it.txn.body) {
+            topic.add_names([body.word()].into_iter().chain(body.path()));
+        }
         if let Some(Cause::Delivered(message)) = first.map(|it| &it.cause)
             && kind != MoveKind::Folded
         {
@@ -141,7 +146,7 @@ impl MoveTopic {
         world: &World,
     ) -> Self {
         let events = match kind {
-            EventKind::Connected => vec![MoveEvent::Session],
+            EventKind::Connected(_) => vec![MoveEvent::Session],
             EventKind::Request => vec![MoveEvent::Request],
             EventKind::Commit => vec![MoveEvent::Commit],
             EventKind::Reply | EventKind::Progress => vec![MoveEvent::Reply],
@@ -160,6 +165,7 @@ impl MoveTopic {
         if let Some((_, request)) = arriving_request(step) {
             topic.add_names([request.word()].into_iter().chain(request.path()));
         }
+        topic.name_reply(step, world);
         if let Some(body) = written.map(|it| &it.txn.body) {
             topic.add_names([body.word()].into_iter().chain(body.path()));
         }
@@ -177,6 +183,12 @@ impl MoveTopic {
             (Some((first, _)), Some((_, last))) => Some((first, last)),
             (earlier, later) => earlier.or(later),
         };
+    }
+
+    /// A caption says `create` or `deleteall` where a lesson may say `create2` or `multi`.
+    fn name_reply(&mut self, step: &Step, world: &World) {
+        let word = caption::replied(step, world).map(|(request, _)| request.word());
+        self.add_names(word.filter(|it| !self.has_name(it)));
     }
 
     /// Notes the things that a caption's fields name.

@@ -1,8 +1,47 @@
-//! The captions for a client that gets no connection or no answer.
+//! The captions for a client's connection: how it begins, fails or ends.
 
 use zablab_sim::world::Obstacle;
 use zablab_store::base::ServerId;
 use zablab_store::phrase::Phrase;
+
+use super::SessionKind;
+use crate::facts::watching::RenewedWatches;
+
+pub(super) fn connected(client: &Phrase, server: ServerId, kind: SessionKind) -> Phrase {
+    match kind {
+        SessionKind::New => phrase!(
+            "{client} gets a new session at {server}.", "{client}在 {server} 上建立了新会话。";
+            client, server
+        ),
+        SessionKind::Kept => phrase!(
+            "{client} reconnects to {server} and keeps its session.",
+            "{client}重连到 {server}，沿用原来的会话。"; client, server
+        ),
+        SessionKind::ReadOnly => phrase!(
+            "{client} gets a read-only session at {server}.",
+            "{client}在 {server} 上建立了只读会话。"; client, server
+        ),
+    }
+}
+
+/// What watches that are set again report of the time without a connection.
+pub(crate) fn after_renewal(watches: RenewedWatches) -> Phrase {
+    match watches {
+        RenewedWatches::OneTime => phrase!(
+            "They fire only for what differs now.",
+            "只有现在仍有差异的才会触发。"
+        ),
+        RenewedWatches::Persistent => phrase!(
+            "A persistent watch reports nothing that it missed.",
+            "持久 Watcher 不会补报错过的变更。"
+        ),
+        RenewedWatches::Both => phrase!(
+            "One-time watches fire for what differs now. Persistent ones report nothing that \
+             they missed.",
+            "一次性 Watcher 遇到差异会立即触发，持久 Watcher 则不会补报错过的变更。"
+        ),
+    }
+}
 
 pub(super) fn unknown(client: &Phrase, requests: &[String]) -> Phrase {
     match requests {

@@ -1,7 +1,7 @@
 //! The captions, in English and Chinese, for the commands that a user gives to the simulation, such as crashing a server.
 
 use super::event::moment;
-use super::{alone, from_step, members, outside, recipe, vault, z};
+use super::{alone, members, outside, recipe, vault, z};
 use crate::words::names::{self, exactly};
 use zablab_sim::match_command;
 use zablab_sim::world::command::FaultCommand;
@@ -9,6 +9,7 @@ use zablab_sim::world::command::WriteBack;
 use zablab_sim::world::{BackupKind, Command, CrashKind, Endpoint};
 use zablab_store::base::Duration;
 use zablab_store::phrase::{Phrase, ToPhrase};
+use zablab_store::storage::purge::RETAIN_MIN;
 use zablab_store::tree::TreeRules;
 
 pub(super) fn end(endpoint: &Endpoint) -> Phrase {
@@ -41,7 +42,7 @@ pub(super) fn sentence(command: &Command) -> Phrase {
         ),
         Command::Invoke { client, request } => phrase!(
             "{client} wants {request}.", "{client}要执行 {request}。";
-            client = Phrase::client(client), request = from_step::request(request)
+            client = Phrase::client(client), request = super::request_in_full(request)
         ),
         Command::Close { client } => {
             phrase!("{client} ends its session.", "{client}关闭会话。"; client = Phrase::client(client))
@@ -201,7 +202,7 @@ pub(super) fn sentence(command: &Command) -> Phrase {
         Command::Purge { server, retain } => phrase!(
             "An operator asks {server} to delete old files and to keep {retain} snapshots.",
             "运维人员要求 {server} 清理旧文件，保留 {retain} 份快照。";
-            server, retain
+            server, retain = (*retain as usize).max(RETAIN_MIN)
         ),
         Command::Cut(a, b) => phrase!(
             "The link between {a} and {b} is cut.", "{a} 与 {b} 之间的链路断开。"; a = end(a), b = end(b)

@@ -6,8 +6,10 @@
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use super::{Caption, MessageRef, QuorumRule, TxnRange, answer, members};
+use super::request::{answered, request, transaction};
+use super::{Caption, MessageRef, QuorumRule, SessionKind, TxnRange, answer, members};
 use crate::facts::members::machines;
+use crate::facts::watching::RenewedWatches;
 use crate::words::describe::wire;
 use crate::words::names::wire_name;
 use zablab_sim::history::classify::{self, Weight};
@@ -18,11 +20,11 @@ use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::protocol::{ClientPacket, Decision, Effect, Protocol, ServerPacket, Switch, Timer};
 use zablab_sim::world::client::{PING_XID, SET_WATCHES_XID};
 use zablab_sim::world::{
-    Actor, Cause, Client, Command, End, Endpoint, Invocation, Message, Outcome, Payload,
-    RequestOutcome, Step, VaultEvent, World,
+    Actor, Cause, Client, Command, End, Endpoint, Message, Outcome, Payload, RequestOutcome, Step,
+    VaultEvent, World,
 };
 use zablab_store::base::{ClientId, ServerId};
-use zablab_store::model::{ReplyBody, Request, TxnBody, Zxid};
+use zablab_store::model::{ReplyBody, Request, Zxid};
 use zablab_store::phrase::{Phrase, ToPhrase};
 
 /// The captions of a step. `world` is the state of the same simulation run after this step or after any later one.
@@ -51,36 +53,6 @@ pub(super) fn actor_and_cause(step: &Step, world: &World) -> (Phrase, Option<Cap
         _ => teller.actor().phrase(),
     };
     (actor, teller.said.pop())
-}
-
-/// A request as people write it: `create /orders/2`.
-pub fn request(request: &Request) -> String {
-    match request {
-        Request::Multi(ops) => format!("multi ({})", ops.len()),
-        Request::ChangeMembers(change) => members::request(change),
-        _ => subject(request.word(), request.path()),
-    }
-}
-
-/// A transaction in short: `create /orders/2`.
-pub(crate) fn transaction(body: &TxnBody) -> String {
-    let list = match body {
-        TxnBody::Reconfig { data, .. } => data.as_deref().and_then(members::transaction),
-        _ => None,
-    };
-    list.unwrap_or_else(|| subject(body.word(), body.path()))
-}
-
-/// Formats a request like `create /orders/2`. Once a create is answered, the path comes from the reply, so that it includes
-/// any sequence number.
-pub(crate) fn answered(asked: &Invocation) -> String {
-    match &asked.outcome {
-        RequestOutcome::Told { reply, .. } => match &reply.body {
-            ReplyBody::Created { path, .. } => subject(asked.request.word(), Some(path)),
-            _ => request(&asked.request),
-        },
-        _ => request(&asked.request),
-    }
 }
 
 struct Teller<'a> {
@@ -223,7 +195,9 @@ impl<'a> Teller<'a> {
         }
         match (&message.payload, message.from, message.to) {
             (
-                Payload::ToClient(ServerPacket::Connected { session, .. }),
+                Payload::ToClient(ServerPacket::Connected {
+                    session, read_only, ..
+                }),
                 End::Server(server),
                 End::Client(id),
             ) => {
@@ -231,7 +205,17 @@ impl<'a> Teller<'a> {
                 if session.0 == 0 {
                     self.say(Caption::Expired(client));
                 } else {
-                    self.say(Caption::Connected { client, server });
+                    let begins = |it: &Client| it.sessions_begun.contains(&self.step.at);
+                    let kind = match self.client(id).is_some_and(begins) {
+                        _ if *read_only => SessionKind::ReadOnly,
+                        true => SessionKind::New,
+                        false => SessionKind::Kept,
+                    };
+                    self.say(Caption::Connected {
+                        client,
+                        server,
+                        kind,
+                    });
                 }
             }
             // A reply or watch event that reaches the application is captioned from `step.outcomes`. One that the client library
@@ -535,12 +519,16 @@ impl<'a> Teller<'a> {
     }
 
     fn sent(&mut self, message: &Message) {
-        if let Payload::ToServer(ClientPacket::Request { cxid, .. }) = message.payload
+        if let Payload::ToServer(ClientPacket::Request { cxid, request }) = &message.payload
             && let (SET_WATCHES_XID, End::Client(id), End::Server(server)) =
-                (cxid, message.from, message.to)
+                (*cxid, message.from, message.to)
+            && let Some(watches) = RenewedWatches::of(request)
         {
-            let client = self.name(id);
-            return self.say(Caption::WatchesAgain { client, server });
+            return self.say(Caption::WatchesAgain {
+                client: self.name(id),
+                server,
+                watches,
+            });
         }
         let (s, Payload::Peer(packet), End::Server(to)) =
             (self.actor(), &message.payload, message.to)
@@ -604,13 +592,6 @@ impl<'a> Teller<'a> {
                 .retain(|caption| caption.weight() > Weight::Background);
         }
         self.said
-    }
-}
-
-pub(crate) fn subject(word: &str, path: Option<&str>) -> String {
-    match path {
-        Some(path) => format!("{word} {path}"),
-        None => word.to_owned(),
     }
 }
 

@@ -18,6 +18,7 @@ mod from_step;
 mod members;
 mod outside;
 mod recipe;
+mod request;
 pub mod source;
 mod vault;
 
@@ -27,14 +28,20 @@ pub(crate) use super::names::{NAMED_MAX, SubjectNames};
 pub(crate) use change::phase;
 pub use change::{change, role};
 pub use clause::clause;
-pub(crate) use event::{halt_parts, halt_reason as halted, moment};
-pub(crate) use from_step::{answered, subject, transaction};
-pub use from_step::{captions, request};
+pub(crate) use client::after_renewal;
+pub(crate) use event::{halt_parts, halt_reason as halted, moment, znodes};
+pub use from_step::captions;
 pub use members::member_list;
 pub(crate) use members::{added, edited, lists_differ};
 pub(crate) use recipe::state as recipe_state;
+pub(crate) use request::{
+    answered, is_within, refusal, replied, request_in_full, subject, transaction,
+    with_watch_result,
+};
+pub use request::{deleted, request, watch_result};
 pub(crate) use vault::{policy, stopped, time};
 
+use crate::facts::watching::RenewedWatches;
 use crate::words::value;
 use zablab_sim::history::classify::{self, Weight};
 use zablab_sim::protocol::zab::election::Vote;
@@ -105,7 +112,7 @@ pub enum Caption {
         leader: ServerId,
         zxid: Zxid,
         /// The request in short, like `create /orders/2`.
-        what: String,
+        what: Phrase,
         /// Whether the run uses a leaderless protocol, in which each server assigns zxids itself.
         alone: bool,
     },
@@ -197,6 +204,7 @@ pub enum Caption {
     WatchesAgain {
         client: String,
         server: ServerId,
+        watches: RenewedWatches,
     },
     /// A client receives a watch event.
     Notified {
@@ -242,6 +250,7 @@ pub enum Caption {
     Connected {
         client: String,
         server: ServerId,
+        kind: SessionKind,
     },
     /// A client was told that its session is over.
     Expired(String),
@@ -278,6 +287,14 @@ pub enum Caption {
     },
     /// A client ends its session by itself, because it has heard from no server for too long.
     GaveUpSession(String),
+}
+
+/// The session that a server confirms to a client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SessionKind {
+    New,
+    Kept,
+    ReadOnly,
 }
 
 /// Why the ACKs of a proposal are enough.

@@ -1,6 +1,6 @@
 //! The captions for what real programs do, and for the faults that are aimed at requests.
 
-use super::{Caption, from_step};
+use super::Caption;
 use crate::words::names::exactly;
 use zablab_sim::world::CrashKind;
 use zablab_sim::world::Endpoint;
@@ -23,7 +23,7 @@ pub(super) fn caption(
         _ if action.is_ping() => Caption::Pinged(Endpoint::Client(client)),
         (_, Some(request)) => Caption::Asked {
             client,
-            request: from_step::request(&request),
+            request: super::request(&request),
             server,
         },
         (_, None) => Caption::Disconnected(client),

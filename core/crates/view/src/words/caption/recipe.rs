@@ -24,7 +24,7 @@ pub(super) fn begun(client: &Phrase, recipe: Recipe, path: &str) -> Phrase {
             phrase!("{client} stands for election at {path}.", "{client}在 {path} 参加选主。"; client, path)
         }
         Recipe::Barrier { size, .. } => phrase!(
-            "{client} comes to the barrier {path}. It opens when {size} clients are there.",
+            "{client} comes to the barrier {path}. Clients that it needs to open: {size}.",
             "{client}来到屏障 {path}，到齐 {size} 个客户端才会打开。"; client, path, size
         ),
         Recipe::Write { .. } => {
@@ -101,7 +101,7 @@ fn election(client: &Phrase, path: &str, now: &Standing) -> Phrase {
             "{client}无法确定自己是否仍是 {path} 的主节点，暂时让位。"; client, path
         ),
         RecipeState::Following => phrase!(
-            "{client} follows, because another one leads {path}.", "{path} 已有主节点，{client}作为备用。"; client, path
+            "{client} follows, because it is not the first in {path}.", "{client}在 {path} 中不是最前，作为备用。"; client, path
         ),
         RecipeState::Leaving => {
             phrase!("{client} leaves the election at {path}.", "{client}退出 {path} 的选主。"; client, path)

@@ -134,8 +134,8 @@ fn caught_up(how: CatchUp) -> Phrase {
         SyncMode::Diff if !how.had_missed => phrase!("had missed nothing", "不缺任何写入"),
         SyncMode::Diff => phrase!("got the missing writes (DIFF)", "补齐了缺少的写入（DIFF）"),
         SyncMode::Trunc => phrase!(
-            "dropped the writes that the leader lacks (TRUNC)",
-            "截掉了 Leader 没有的写入（TRUNC）"
+            "dropped the writes that the leader has not committed (TRUNC)",
+            "截掉了 Leader 没有提交的写入（TRUNC）"
         ),
         SyncMode::Snap => phrase!("got the whole tree (SNAP)", "收到了整棵数据树（SNAP）"),
     }

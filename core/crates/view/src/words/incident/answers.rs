@@ -28,8 +28,8 @@ pub(super) fn sentence(all: &[&BadAnswer], world: &World) -> Phrase {
             "原因是它自己的第一次尝试已经提交（{zxid}）。"; zxid = z(zxid)
         ),
         AnswerFlaw::NeverProposed => phrase!(
-            "In fact, no leader got as far as proposing {requests}.",
-            "其实{requests}没有成为提案，以后也不会生效。"; requests
+            "No leader got as far as proposing {requests}, and none will.",
+            "{requests}没有成为提案，以后也不会生效。"; requests
         ),
         AnswerFlaw::Stale { server, .. } => phrase!(
             "The answer to {requests} is stale: {server} had not applied the committed {zxid}.",

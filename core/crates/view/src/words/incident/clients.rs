@@ -5,13 +5,14 @@ use zablab_store::base::ClientId;
 use zablab_store::phrase::{Phrase, ToPhrase};
 
 use super::{listed, names};
+use crate::facts::watching::RenewedWatches;
 use crate::facts::why::{
     Claim, ClaimKind, GapKind, Ground, Refusal, SessionEnd, SessionEndCause, WatchGap,
 };
-use crate::words::caption::{NAMED_MAX, z};
+use crate::words::caption::{NAMED_MAX, after_renewal, z};
 use crate::words::outcome::lasting;
 
-fn clients(all: Vec<ClientId>, world: &World) -> Phrase {
+pub(super) fn clients(all: Vec<ClientId>, world: &World) -> Phrase {
     match all.len() {
         ..=NAMED_MAX => names(all.into_iter().map(End::Client), world).text,
         n => phrase!("{n} clients", " {n} 个客户端"; n),
@@ -55,20 +56,28 @@ pub(super) fn session_ends(all: &[&SessionEnd], world: &World) -> Phrase {
             timeout, asked = lasting(end.asked)
         );
     }
+    // The latest of these moments is true of all the sessions.
+    let since = all.iter().map(|it| match it.how {
+        SessionEndCause::Silence { since, .. } => since.0,
+        _ => 0,
+    });
+    let since = crate::words::names::clock(since.max().unwrap_or(0));
     let reason = match end.how {
         SessionEndCause::Silence {
             server,
             is_restarted: false,
             ..
         } => phrase!(
-            "{server} has heard nothing from {who} for the timeout of {timeout}.",
-            "{server} 一直没有{who}的消息，已达超时时间 {timeout}。"; server, who, timeout
+            "{server} has heard nothing from {who} since {since}, so the timeout of {timeout} has \
+             run out.",
+            "{server} 从 {since} 起就没有{who}的消息，已达超时时间 {timeout}。";
+            server, who, since, timeout
         ),
         SessionEndCause::Silence { server, .. } => phrase!(
-            "As a new leader, {server} restarted the timeout of {timeout}, and has heard nothing \
-             from {who} since.",
-            "{server} 成为 Leader 时把 {timeout}的超时重新计时，此后一直没有{who}的消息。";
-            server, who, timeout
+            "As a new leader, {server} restarted the timeout of {timeout} at {since}, and has \
+             heard nothing from {who} since.",
+            "{server} 在 {since} 成为 Leader 时把 {timeout}的超时重新计时，此后一直没有{who}的消息。";
+            server, who, since, timeout
         ),
         SessionEndCause::Ordered => phrase!(
             "The timeout of {who} had not run out.", "{who}的会话此时并未超时。"; who
@@ -117,12 +126,11 @@ pub(super) fn refused_again(refusal: &Refusal, world: &World) -> Phrase {
     )
 }
 
-pub(super) fn watches_renewed(all: &[ClientId], world: &World) -> Phrase {
+pub(super) fn watches_renewed(all: &[ClientId], kind: RenewedWatches, world: &World) -> Phrase {
     phrase!(
-        "After the reconnect, the watches of {who} are set again. They fire only for what differs \
-         now.",
-        "{who}重连后重新注册 Watcher，只有现在仍有差异的才会触发。";
-        who = clients(all.to_vec(), world)
+        "After the reconnect, the watches of {who} are set again. {effect}",
+        "{who}重连后重新注册 Watcher。{effect}";
+        who = clients(all.to_vec(), world), effect = after_renewal(kind)
     )
 }
 
@@ -134,10 +142,10 @@ pub(super) fn late_notification(gap: &WatchGap) -> Phrase {
             phrase!("{server} was behind", "{server} 的数据落后了"; server)
         }
         _ if n > 1 => phrase!(
-            "it stands for {n} changes while the client was away",
-            "它代表客户端断线期间的 {n} 次变更"; n
+            "it comes only after the reconnect, and stands for {n} changes",
+            "它在重连之后才补发，代表 {n} 次变更"; n
         ),
-        _ => phrase!("the client was away", "变更时客户端不在线"),
+        _ => phrase!("it comes only after the reconnect", "它在重连之后才补发"),
     };
     phrase!(
         "The notification for {path} is {delay} late: {why}.", "{path} 的通知晚了 {delay}：{why}。";

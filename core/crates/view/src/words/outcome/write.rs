@@ -9,6 +9,7 @@ use crate::facts::changes::data::backups_with;
 use crate::facts::members::quorum;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::writes::{Fate, Gone, Told, WriteId, WriteState, Writes};
+use crate::words::caption;
 use crate::words::names::{lasting, server_names};
 
 /// How many of each client's newest requests are looked at, so that the cost does not grow with the run.
@@ -161,6 +162,12 @@ impl<'a> WriteOutcome<'a> {
             (Fate::Lost(_) | Fate::Dropped(_) | Fate::NeverProposed, _) => {
                 phrase!("The write is lost.", "写入丢了。")
             }
+            (Fate::Kept, Told::Ok(_)) if let Some(path) = caption::deleted(&self.asked.request) => {
+                phrase!(
+                    "The write is committed, and has deleted {path}.",
+                    "写入已提交，删除了 {path}。"; path
+                )
+            }
             (Fate::Kept, Told::Ok(_)) => phrase!("The write is committed.", "写入已提交。"),
             (Fate::Kept, _) => phrase!(
                 "The write is committed, without an OK.",
@@ -190,7 +197,8 @@ impl<'a> WriteOutcome<'a> {
     /// What the write's client was told, and when.
     pub fn reply(&self) -> Phrase {
         let (client, request) = (Phrase::client(&self.client.name), &self.asked.request);
-        let path = request.path().unwrap_or(request.word());
+        let path = request.path().or(caption::deleted(request));
+        let path = path.unwrap_or(request.word());
         match (self.state.told, &self.asked.outcome) {
             (Told::Refused(error), _) => {
                 phrase!("{client} got {error} for {path}.", "{client}写 {path}，收到 {error}。"; client, error, path)

@@ -111,7 +111,7 @@ pub fn error(code: i64) -> String {
 
 fn body(body: &TxnBody) -> String {
     match (body, body.path()) {
-        (TxnBody::Reconfig { .. }, _) => caption::transaction(body),
+        (TxnBody::Reconfig { .. }, _) => caption::transaction(body).text().en,
         (TxnBody::Multi(operations), _) => {
             let inner = operations.iter().map(self::body);
             format!("multi [{}]", inner.collect::<Vec<_>>().join(", "))

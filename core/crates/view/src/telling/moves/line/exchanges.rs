@@ -2,11 +2,12 @@
 
 use zablab_sim::protocol::ServerPacket;
 use zablab_sim::world::{Cause, Payload, Step};
-use zablab_store::model::{ErrorCode, ReplyBody, Request};
+use zablab_store::model::{ErrorCode, ReplyBody};
 use zablab_store::phrase::{Phrase, ToPhrase};
 
 use super::LineContext;
 use crate::facts::incidents::Incident;
+use crate::facts::watching::sets_watch;
 use crate::telling::moves::client_side::arriving_request;
 use crate::telling::moves::subject::MoveSubject;
 use crate::words::caption::{self, Caption};
@@ -14,6 +15,13 @@ use crate::words::caption::{self, Caption};
 impl LineContext<'_> {
     pub(super) fn of_exchanges(&self, subject: &MoveSubject) -> Option<Phrase> {
         let (facts, actors, senders) = (self.facts, &self.actors.text, &self.senders.text);
+        if let MoveSubject::Answer(_)
+        | MoveSubject::Alone(Caption::Told { .. } | Caption::Exists { .. }) = subject
+            && let (1, Some(step)) = (facts.steps, &facts.first)
+        {
+            let line = self.of_one_event(subject);
+            return Some(caption::with_watch_result(line, step, self.world));
+        }
         if !facts.is_unplanned || !facts.has_reads || facts.exchanges.len() < facts.steps {
             return None;
         }
@@ -43,6 +51,7 @@ impl LineContext<'_> {
             }
             _ => 0,
         };
+        let watch = caption::replied(step, self.world).and_then(|it| sets_watch(it.0, it.1));
         let (request, value) = match caption::captions(step, self.world).pop()? {
             Caption::Told { request, .. } if children > caption::NAMED_MAX => (
                 request,
@@ -59,7 +68,8 @@ impl LineContext<'_> {
             {
                 (request, error.phrase())
             }
-            Caption::Told { request, .. } => return Some(request.phrase()),
+            Caption::Told { request, .. } if watch.is_none() => return Some(request.phrase()),
+            Caption::Told { request, error, .. } => (request, error.phrase()),
             Caption::Exists {
                 request, version, ..
             } => (
@@ -68,19 +78,15 @@ impl LineContext<'_> {
             ),
             _ => return None,
         };
+        let value = match watch {
+            Some(true) => phrase!("{value}, watched", "{value}，已监听"; value),
+            Some(false) => phrase!("{value}, no watch", "{value}，未监听"; value),
+            None => value,
+        };
         Some(phrase!("{request} ({value})", "{request}（{value}）"; request, value))
     }
 }
 
 fn request(step: &Step) -> Option<Phrase> {
-    let (_, request) = arriving_request(step)?;
-    let it = caption::request(request);
-    Some(match request {
-        Request::GetData { watch: true, .. }
-        | Request::Exists { watch: true, .. }
-        | Request::GetChildren { watch: true, .. } => {
-            phrase!("{it} with a watch", "{it}（带 Watcher）"; it)
-        }
-        _ => it.phrase(),
-    })
+    Some(caption::request_in_full(arriving_request(step)?.1))
 }
