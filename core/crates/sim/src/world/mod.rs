@@ -49,7 +49,7 @@ pub mod config {
     pub use crate::protocol::config::*;
 }
 
-pub use client::{Client, ClientState, Invocation, Obstacle, RequestOutcome};
+pub use client::{Client, ClientState, Invocation, Obstacle, ReceivedEvent, RequestOutcome};
 pub use command::{Command, CrashKind, CrashPoint, DiskFault, Endpoint, PacketMatch, SiteChange};
 pub use config::{Config, Range};
 pub use host::{DownReason, Host};

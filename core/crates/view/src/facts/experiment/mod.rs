@@ -4,14 +4,21 @@
 //! nothing is blamed unless a replay without it lacks the fact. Any change also shifts the timing,
 //! so that must hold in most of five timings: the run's own, and four with other random delays.
 //!
+//! A replay that also lacks the occasion, such as the change that a watch should report, proves
+//! nothing. So the faults that make the occasion stay in, and the others are tested.
+//!
 //! `search` decides which replay is needed next, `trial` runs it, and `probe` recognises the fact.
+//! `path` says which faults have acted, and they are preferred to others that would be enough.
 
 mod moment;
+mod path;
 mod probe;
 mod request;
 mod search;
 mod suspects;
 mod trial;
+mod watch;
+mod write;
 
 use std::sync::Arc;
 
@@ -45,7 +52,7 @@ pub struct Finding {
 pub enum Blame {
     /// The run has no command that could be blamed, or the fact needs none. No sentence says so.
     NoFault,
-    /// The fact arises without all such commands too.
+    /// The fact arises without all such commands too, except for those that a restore needs.
     Regardless,
     Undetermined(Doubt),
     /// Each group is enough to bring the fact about. The tally is of replays without all of them.
@@ -120,7 +127,7 @@ impl Experiment {
     /// `None` if the record alone answers the question.
     pub fn new(explainer: Explainer<'_>, answer: &Answer) -> Option<Self> {
         let (probe, moment) = Probe::of(explainer, answer)?;
-        let search = Search::new(explainer.timeline, &moment, &probe);
+        let search = Search::new(explainer, answer, &moment, &probe);
         let from = [search.first_step(), probe.latest_start()]
             .into_iter()
             .flatten()

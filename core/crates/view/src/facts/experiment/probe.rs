@@ -1,36 +1,41 @@
 //! Recognises the fact of a question in another run, whose steps and zxids differ.
 //!
-//! A request is known by the command that has sent it, and all else by a server, a client, a
-//! backup or a property. A state is checked at the corresponding moment, and an event may come up
-//! to [`EVENT_TAIL`] later.
-
-use std::mem::discriminant;
+//! A request is known by the command that has sent it, a write and a watch by what they do, and an
+//! election and a rule's backup by their time. All else is known by a server, a client, a name or a
+//! property. A state is checked at the corresponding moment, and an event may come up to
+//! [`EVENT_TAIL`] later.
 
 use zablab_sim::history::Recorded;
 use zablab_sim::protocol::zab::state::{Role, Status};
 use zablab_sim::world::{Actor, End, Outcome, RecipeState, Step, World};
-use zablab_store::base::{ClientId, Duration, Instant, ServerId};
-use zablab_store::model::{ErrorCode, Record};
+use zablab_store::base::{ClientId, Duration, Instant, ServerId, SessionId};
+use zablab_store::model::ErrorCode;
 
 use super::moment;
-use super::request::TrackedRequest;
+use super::request::{TrackedRequest, reply_to};
 use super::trial::State;
+use super::watch::TrackedWatch;
+use super::write::TrackedWrite;
 use crate::facts::explainer::Explainer;
 use crate::facts::incidents::{AnswerFlaw, BadAnswer, bad_answers};
-use crate::facts::servers::log_index::LogIndex;
 use crate::facts::service::{Service, runs};
+use crate::facts::vault_events;
 use crate::facts::why::anomalies::{BackupFailure, Restores, Rivalry};
 use crate::facts::why::{
-    Answer, Author, ClientFact, Need, Question, Refusal, ends_session, servers,
+    Answer, Author, Claim, ClientFact, Need, Question, Refusal, ends_session, servers,
 };
-use crate::facts::writes::{WriteId, WriteState};
 
 pub(super) const EVENT_TAIL: Duration = Duration::from_s(2);
 
 /// How a run ends that lacks the fact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplayEnding {
+    /// It lacks what the fact is about, such as the election or the change that a watch reports.
+    /// So it does not show whether the fact would have arisen.
+    NoOccasion,
     Kept,
+    /// The write is gone too, but its client has not got OK.
+    Unconfirmed,
     Reply(ErrorCode),
     Leads(ServerId),
     /// No more is known than that the fact does not arise.
@@ -47,10 +52,10 @@ pub(super) struct Probe {
     request: Option<TrackedRequest>,
     /// The error that a failed request has got from a server.
     error: Option<ErrorCode>,
-    /// Whether a write that is gone had got its OK.
-    was_confirmed: bool,
-    /// How many notifications the client of a watch had got at the moment of the question.
-    notifications: usize,
+    /// The write that is gone, that a read has lacked, or that a watch should have reported.
+    write: Option<TrackedWrite>,
+    watch: Option<TrackedWatch>,
+    claim: Option<Claim>,
     /// The newest refusal between the two parties of the question.
     refusal: Option<Refusal>,
     restores: Restores,
@@ -59,6 +64,8 @@ pub(super) struct Probe {
     /// Until the replay has reached this time of the original run, a like event is another one.
     not_before: Option<Instant>,
     is_past_moment: bool,
+    /// Whether the replay has had the session, claim, backup or restore of the question.
+    has_occasion: bool,
     has_arisen: bool,
 }
 
@@ -67,30 +74,34 @@ impl Probe {
     pub(super) fn of(explainer: Explainer<'_>, answer: &Answer) -> Option<(Self, World)> {
         let (timeline, writes) = (explainer.timeline, explainer.writes);
         let (now, question) = (writes.world(), &answer.wait.question);
-        let (error, refusal) = match &answer.wait.need {
-            Need::Valid(error) => (Some(*error), None),
+        let (mut refusal, mut watch, mut claim, mut missing) = (None, None, None, None);
+        match &answer.wait.need {
+            Need::OwnTree { missing: zxid, .. } => missing = Some(*zxid),
             Need::Client(fact) => match &**fact {
                 // A replay repeats a retry whether or not the first attempt has failed.
                 ClientFact::Written(_, it) if matches!(it.author, Author::FirstAttempt(..)) => {
                     return None;
                 }
-                ClientFact::Written(error, _) | ClientFact::Reconfig(error, _) => {
-                    (Some(*error), None)
+                ClientFact::Refused(it) => refusal = Some(*it),
+                ClientFact::ClaimLost(it) => claim = Some(it.claim.clone()),
+                ClientFact::Watch(gap) => {
+                    (watch, missing) = (Some(TrackedWatch::new(explainer, gap)?), Some(gap.due));
                 }
-                ClientFact::NeverCreated(_) => (Some(ErrorCode::NoNode), None),
-                ClientFact::Refused(refusal) => (None, Some(*refusal)),
-                _ => (None, None),
+                _ => {}
             },
-            _ => (None, None),
+            _ => {}
+        }
+        let record = match question {
+            Question::Gone(record) => Some(record),
+            _ => missing.and_then(|it| writes.with_zxid(it).next()),
         };
-        let write = question.request(writes);
-        let request = match write {
-            Some(WriteId::Request { client, entry }) => {
-                Some(TrackedRequest::new(timeline, now, client, entry as usize))
-            }
-            _ => None,
-        };
-        let event = moment::end_of_event(timeline, now, answer, request.as_ref());
+        let write = record.map(|it| TrackedWrite::new(explainer, it));
+        let request = (question.request(writes)).and_then(|it| TrackedRequest::of(explainer, it));
+        let error = (request
+            .as_ref()
+            .and_then(|it| reply_to(it.asked(now).next()?)))
+        .filter(|_| matches!(question, Question::Failed(_)));
+        let event = moment::end_of_event(timeline, now, answer, request.as_ref(), watch.as_ref());
         let moment = match event.filter(|steps| *steps < now.steps()) {
             Some(steps) => timeline.world_at(steps),
             None => now.clone(),
@@ -100,24 +111,21 @@ impl Probe {
             command: (request.as_ref().and_then(|it| it.command))
                 .or_else(|| moment::order_of(timeline, &moment, question)),
             tail: EVENT_TAIL,
+            not_before: (write.as_ref().and_then(|it| it.not_before))
+                .or_else(|| moment::earliest(explainer, &moment, question)),
             request,
             error,
-            was_confirmed: write.is_some_and(|id| {
-                writes
-                    .state(id, &mut LogIndex::default())
-                    .is_broken_promise()
-            }),
-            notifications: notifications(question, &moment),
+            write,
+            watch,
+            claim,
             refusal,
             restores: Restores::default(),
             is_same_election: false,
-            not_before: moment::earliest(timeline, &moment, question),
             is_past_moment: false,
+            has_occasion: false,
             has_arisen: false,
         };
-        if let Some(at) = moment::overdue_at(timeline, answer) {
-            probe.tail = at.since(moment.now());
-        } else if probe.lasts(&moment) {
+        if probe.lasts(&moment) {
             probe.tail = probe.remaining(&moment).divided_by(2);
         }
         Some((probe, moment))
@@ -153,11 +161,17 @@ impl Probe {
         self.error.is_some_and(is_about_znode)
     }
 
-    pub(super) const fn needs_checker(&self) -> bool {
-        matches!(
+    /// Whether the faults that make the occasion are named if no other one is to blame. That a
+    /// server was stopped for its restore, or so that a request could be made, explains nothing.
+    pub(super) const fn blames_occasion(&self) -> bool {
+        !matches!(
             self.question,
-            Question::Gone(_) | Question::Stale(_) | Question::Broken(_)
+            Question::Restore { .. } | Question::Failed(_)
         )
+    }
+
+    pub(super) const fn needs_checker(&self) -> bool {
+        self.write.is_some() || matches!(self.question, Question::Stale(_) | Question::Broken(_))
     }
 
     pub(super) const fn has_arisen(&self) -> bool {
@@ -166,29 +180,24 @@ impl Probe {
 
     /// `world` is where a replay begins.
     pub(super) fn begin(&mut self, world: &World) {
-        if let Question::Won(id) = self.question {
-            self.is_same_election =
-                is_leading(world.host(id).process.as_ref().map(|it| it.status()));
-        }
-        if let Some(request) = &mut self.request {
-            request.begin(world);
-        }
+        self.not_before.take_if(|it| *it < world.now());
+        self.request.iter_mut().for_each(|it| it.begin(world));
+        self.write.iter_mut().for_each(|it| it.begin(world));
+        self.watch.iter_mut().for_each(|it| it.begin(world));
     }
 
-    pub(super) fn before_command(&mut self, recorded: &Recorded, world: &World) {
-        if let Some(request) = &mut self.request
-            && self.command == Some(recorded.at_step)
-        {
-            request.comes_next(world);
-        }
+    /// The replay has just performed this command, which has led to `world`.
+    pub(super) fn note_command(&mut self, recorded: &Recorded, world: &World) {
+        self.has_occasion |= self.latest_start() == Some(recorded.at_step);
+        (self.request.iter_mut()).for_each(|it| it.note_command(recorded, world));
+        (self.write.iter_mut()).for_each(|it| it.note_command(recorded, world));
     }
 
     /// The replay stands at `world`, which corresponds to this time of the original run.
     pub(super) fn reach(&mut self, original: Instant, world: &World) {
-        if self.not_before.take_if(|it| *it <= original).is_some()
-            && let Some(request) = &mut self.request
-        {
-            request.skip_ended(world);
+        if self.not_before.take_if(|it| *it <= original).is_some() {
+            self.request.iter_mut().for_each(|it| it.skip_ended(world));
+            self.write.iter_mut().for_each(|it| it.from = world.steps());
         }
     }
 
@@ -206,10 +215,8 @@ impl Probe {
             Actor::Server(id) if is_leading(step.after) && !is_leading(step.before) => Some(id),
             _ => None,
         };
-        let ends_session_of = |id: ClientId| {
-            let client = world.clients().get(usize::from(id.0));
-            client.is_some_and(|it| ends_session(step, it))
-        };
+        let client = (self.client()).and_then(|id| world.clients().get(usize::from(id.0)));
+        let ends_own_session = || client.is_some_and(|it| ends_session(step, it));
         self.has_arisen |= match &self.question {
             _ if self.not_before.is_some() => false,
             Question::Won(id) | Question::NotWon(id) if let Some(winner) = winner => {
@@ -223,8 +230,20 @@ impl Probe {
                 let answers = bad_answers(step, &state.writes());
                 answers.iter().any(|it| self.is_own_stale_read(it))
             }
-            Question::SessionEnded(id) => ends_session_of(*id),
-            Question::ClaimLost(id) => ends_session_of(*id) || loses_claim(step, *id),
+            Question::Watch { .. } => {
+                if let Some((watch, change)) = self.watch.as_mut().zip(self.write.as_ref()) {
+                    watch.pass(step, change, state);
+                }
+                false
+            }
+            Question::SessionEnded(_) => {
+                self.has_occasion |= client.is_some_and(|it| it.session != SessionId(0));
+                ends_own_session()
+            }
+            Question::ClaimLost(id) => {
+                self.has_occasion |= client.and_then(|it| Claim::of(it.recipe()?)) == self.claim;
+                self.has_occasion && (ends_own_session() || loses_claim(step, *id))
+            }
             Question::Refused { server, party } => {
                 let refusal = Refusal::of(step, world);
                 let own = refusal.filter(|it| (it.server, it.party) == (*server, *party));
@@ -233,7 +252,15 @@ impl Probe {
             }
             Question::TwoLeaders(..) => Rivalry::of(world).is_some(),
             Question::Backup(name, trouble) => {
-                BackupFailure::of(name, world).is_some_and(|it| it.trouble() == *trouble)
+                let vault = world.vault();
+                let own = match moment::rule_of(name, *trouble, world) {
+                    None => (vault.get(name).is_some() || vault.is_schedule(name)).then_some(name),
+                    rule => (vault_events(step).map(|it| it.backup()))
+                        .find(|it| moment::rule_of(it, *trouble, world) == rule),
+                };
+                self.has_occasion |= own.is_some();
+                let failure = own.and_then(|it| BackupFailure::of(it, world));
+                failure.is_some_and(|it| it.trouble() == *trouble)
             }
             Question::Restore {
                 server, is_undone, ..
@@ -256,17 +283,34 @@ impl Probe {
     /// `None` if the fact has arisen by the end of a replay.
     pub(super) fn ending(&self, state: &State) -> Option<ReplayEnding> {
         let world = &state.world;
-        match &self.question {
-            _ if self.has_arisen => None,
-            Question::Gone(record) => self.fate(record, state),
-            Question::Failed(_) | Question::Unanswered(..) | Question::Waiting(_) => {
-                self.request.as_ref()?.reply(world, self.error, self.tail)
+        let given = |has_occasion: bool| match has_occasion {
+            true => ReplayEnding::Otherwise,
+            false => ReplayEnding::NoOccasion,
+        };
+        Some(match (&self.question, servers::leader(world)) {
+            _ if self.has_arisen || self.request.is_none() && self.lasts(world) => return None,
+            (Question::Gone(_), _) => self.write.as_ref()?.fate(state)?,
+            (Question::Watch { .. }, _) => self.watch.as_ref()?.ending(world)?,
+            (Question::Failed(_) | Question::Unanswered(..) | Question::Waiting(_), _) => {
+                self.request.as_ref()?.reply(world, self.error, self.tail)?
             }
-            Question::Won(_) | Question::NotWon(_) if let Some(id) = servers::leader(world) => {
-                Some(ReplayEnding::Leads(id))
-            }
-            _ => (!self.lasts(world)).then_some(ReplayEnding::Otherwise),
-        }
+            (Question::Stale(_), _) => given(
+                (self.request.as_ref()?.asked(world)).any(|it| reply_to(it).is_some())
+                    && self.write.iter().all(|it| !it.found(state).is_empty()),
+            ),
+            (Question::Won(own), Some(id)) if id != *own => ReplayEnding::Leads(id),
+            (Question::NotWon(own), Some(id)) if id == *own => ReplayEnding::Leads(id),
+            (
+                Question::Won(_)
+                | Question::NotWon(_)
+                | Question::SessionEnded(_)
+                | Question::ClaimLost(_)
+                | Question::Backup(..)
+                | Question::Restore { .. },
+                _,
+            ) => given(self.has_occasion),
+            _ => ReplayEnding::Otherwise,
+        })
     }
 
     /// Whether the question is about a state, and `world` has it.
@@ -276,33 +320,8 @@ impl Probe {
             Question::NoLeader | Question::NoMajority(_) => !Service::of(world).takes_writes(),
             Question::NotServing(id) => !servers::serves(world.host(id)),
             Question::Refused { .. } => self.refusal.is_some_and(|it| it.lasts(world)),
-            Question::Watch { .. } => notifications(&self.question, world) <= self.notifications,
             _ => false,
         }
-    }
-
-    fn fate(&self, record: &Record, state: &State) -> Option<ReplayEnding> {
-        let (writes, mut logs) = (state.writes(), LogIndex::default());
-        let is_gone = |write: &WriteState| match self.was_confirmed {
-            true => write.is_broken_promise(),
-            false => write.fate.gone().is_some(),
-        };
-        if let Some(request) = self.request.as_ref().filter(|it| it.entries.len() == 1) {
-            let write = writes.of_request(request.client, request.entries.start as u32, &mut logs);
-            return match write.fate.was_committed() && write.fate.gone().is_none() {
-                true => Some(ReplayEnding::Kept),
-                // A write that is not even proposed is missing from the data all the same.
-                false => {
-                    (self.was_confirmed && !is_gone(&write)).then_some(ReplayEnding::Otherwise)
-                }
-            };
-        }
-        let kind = discriminant(&record.txn.body);
-        let mut alike = writes
-            .transactions()
-            .filter(|it| discriminant(&it.txn.body) == kind);
-        let is_any_gone = alike.any(|it| is_gone(&writes.state(writes.id_of(it), &mut logs)));
-        (!is_any_gone).then_some(ReplayEnding::Otherwise)
     }
 }
 
@@ -328,14 +347,4 @@ fn loses_claim(step: &Step, own: ClientId) -> bool {
         matches!(it, Outcome::Recipe { client, standing, .. }
             if *client == own && standing.state == RecipeState::Lost)
     })
-}
-
-/// How many the watch of a question has had.
-fn notifications(question: &Question, world: &World) -> usize {
-    let Question::Watch { client, path, .. } = question else {
-        return 0;
-    };
-    let client = world.clients().get(usize::from(client.0));
-    let events = client.into_iter().flat_map(|it| &it.events);
-    events.filter(|it| it.event.path.starts_with(path)).count()
 }

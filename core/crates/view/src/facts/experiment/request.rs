@@ -2,13 +2,15 @@
 
 use std::ops::Range;
 
-use zablab_sim::history::Timeline;
+use zablab_sim::history::Recorded;
 use zablab_sim::world::{Command, Invocation, RequestOutcome, World};
 use zablab_store::base::{ClientId, Duration, Instant};
 use zablab_store::model::ErrorCode;
 
 use super::probe::ReplayEnding;
+use crate::facts::explainer::Explainer;
 use crate::facts::why::actions::so_far;
+use crate::facts::writes::WriteId;
 
 #[derive(Clone, Debug)]
 pub(super) struct TrackedRequest {
@@ -21,22 +23,27 @@ pub(super) struct TrackedRequest {
 }
 
 impl TrackedRequest {
-    pub(super) fn new(timeline: &Timeline, now: &World, id: ClientId, entry: usize) -> Self {
+    /// `None` unless a client has asked for the write.
+    pub(super) fn of(explainer: Explainer<'_>, write: WriteId) -> Option<Self> {
+        let WriteId::Request { client: id, entry } = write else {
+            return None;
+        };
+        let (now, entry) = (explainer.writes.world(), entry as usize);
         let client = &now.clients()[usize::from(id.0)];
         let at = client.history[entry].invoked;
         let earlier = (0..entry)
             .rev()
             .take_while(|it| client.history[*it].invoked == at);
-        let mut commands = so_far(timeline, now).iter().filter(|it| {
+        let mut commands = so_far(explainer.timeline, now).iter().filter(|it| {
             it.at == at
                 && matches!(*it.command, Command::Invoke { .. } | Command::Close { .. })
                 && it.command.client() == Some(&client.name)
         });
-        Self {
+        Some(Self {
             client: id,
             entries: entry..entry + 1,
             command: commands.nth(earlier.count()).map(|it| it.at_step),
-        }
+        })
     }
 
     /// A request that was made before a replay begins keeps its place.
@@ -47,9 +54,11 @@ impl TrackedRequest {
         }
     }
 
-    /// Its command is about to be repeated.
-    pub(super) fn comes_next(&mut self, world: &World) {
-        self.entries = self.made(world)..self.made(world) + 1;
+    /// A replay has just performed this command.
+    pub(super) fn note_command(&mut self, recorded: &Recorded, world: &World) {
+        if self.command == Some(recorded.at_step) {
+            self.entries = self.made(world).saturating_sub(1)..self.made(world);
+        }
     }
 
     /// A recipe's requests that have ended by now do not stand for the one in question.
@@ -81,27 +90,36 @@ impl TrackedRequest {
         })
     }
 
-    /// `None` if it has no reply, or gets `error` again. A recipe may always have a new request
-    /// under way, so its requests count only once they have waited for `patience`.
+    /// `None` if it ends as in the run: with `error`, or else without a reply. A recipe may always
+    /// have a new request under way, so its requests count only after `patience`.
     pub(super) fn reply(
         &self,
         world: &World,
         error: Option<ErrorCode>,
         patience: Duration,
     ) -> Option<ReplayEnding> {
-        let is_of_recipe = self.command.is_none();
-        let mut ending = is_of_recipe.then_some(ReplayEnding::Otherwise);
+        let (is_of_recipe, mut ending) = (self.command.is_none(), ReplayEnding::NoOccasion);
         for asked in self.asked(world) {
             match &asked.outcome {
-                RequestOutcome::Told { reply, .. } if Some(reply.outcome()) != error => {
-                    ending.get_or_insert(ReplayEnding::Reply(reply.outcome()));
+                RequestOutcome::Told { reply, .. } if Some(reply.outcome()) == error => {
+                    return None;
                 }
+                RequestOutcome::Told { .. } if is_of_recipe => ending = ReplayEnding::Otherwise,
+                RequestOutcome::Told { reply, .. } => ending = ReplayEnding::Reply(reply.outcome()),
                 RequestOutcome::Pending
                     if is_of_recipe && world.now().since(asked.invoked) < patience => {}
-                _ => return None,
+                _ if error.is_none() => return None,
+                _ => {}
             }
         }
-        ending
+        Some(ending)
+    }
+}
+
+pub(super) fn reply_to(asked: &Invocation) -> Option<ErrorCode> {
+    match &asked.outcome {
+        RequestOutcome::Told { reply, .. } => Some(reply.outcome()),
+        _ => None,
     }
 }
 

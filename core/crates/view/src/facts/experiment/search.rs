@@ -3,14 +3,17 @@
 //! The rule is written as if every replay were at hand. A missing one ends the attempt through `?`,
 //! and the rule is evaluated again once it has run. So the search can pause after any step.
 
-use zablab_sim::history::{Recorded, Timeline};
+use zablab_sim::history::Recorded;
 use zablab_sim::protocol::Switch;
 use zablab_sim::world::World;
 
+use super::path::CausalPath;
 use super::probe::{Probe, ReplayEnding};
 use super::suspects::{self, ConfigChange};
 use super::trial::TrialResult;
 use super::{Blame, Doubt, Finding, STEPS_MAX, TIMINGS, Tally};
+use crate::facts::explainer::Explainer;
+use crate::facts::why::Answer;
 use crate::facts::why::actions::so_far;
 
 /// Only the newest suspects are tested.
@@ -34,11 +37,23 @@ pub(super) struct Variant {
 /// `Err` is the replay that has to run first.
 type Known<T> = Result<T, Variant>;
 
+/// What a replay without a suspect must lack, for that suspect to be blamed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Lacking {
+    OnlyFact,
+    /// This is asked only if the faults that make the occasion are all that the fact needs.
+    OccasionToo,
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct Search {
     /// Oldest first.
     suspects: Vec<Recorded>,
     has_older: bool,
+    /// The suspects on the causal path, and those of them that have completed the fact.
+    acted: Suspects,
+    completed: Suspects,
+    blames_occasion: bool,
     settings: Vec<ConfigChange>,
     /// The corrections that are off. Those that the checker has confirmed come first.
     corrections: Vec<Switch>,
@@ -47,7 +62,13 @@ pub(super) struct Search {
 }
 
 impl Search {
-    pub(super) fn new(timeline: &Timeline, moment: &World, probe: &Probe) -> Self {
+    pub(super) fn new(
+        explainer: Explainer<'_>,
+        answer: &Answer,
+        moment: &World,
+        probe: &Probe,
+    ) -> Self {
+        let timeline = explainer.timeline;
         let all =
             Vec::from_iter(so_far(timeline, moment).iter().filter(|it| {
                 suspects::is_suspect(&it.command) && probe.command != Some(it.at_step)
@@ -57,14 +78,21 @@ impl Search {
         let mut corrections = suspects::confirmed_corrections(timeline, moment);
         let confirmed = corrections.len();
         corrections.extend(moment.config().switches.off());
-        Self {
+        let mut search = Self {
             suspects: all[older..].iter().copied().cloned().collect(),
             has_older: older > 0,
+            acted: 0,
+            completed: 0,
+            blames_occasion: probe.blames_occasion(),
             settings: suspects::settings(timeline, moment, probe.client()),
             corrections,
             confirmed,
             results: Vec::new(),
-        }
+        };
+        let path = CausalPath::of(explainer, answer, moment, &search.suspects);
+        search.acted = search.set_of(&path.acted);
+        search.completed = search.set_of(&path.completed);
+        search
     }
 
     pub(super) fn first_step(&self) -> Option<u64> {
@@ -116,6 +144,17 @@ impl Search {
         if self.arises(all, 0)? {
             return Ok(unblamed);
         }
+        Ok(match self.commands_to_blame(Lacking::OnlyFact)? {
+            Some(blame) => blame,
+            None if !self.blames_occasion => unblamed,
+            None => (self.commands_to_blame(Lacking::OccasionToo)?)
+                .unwrap_or(Blame::Undetermined(Doubt::Timing)),
+        })
+    }
+
+    /// `None` if the fact cannot be prevented without taking its occasion away.
+    fn commands_to_blame(&self, lacking: Lacking) -> Known<Option<Blame>> {
+        let (all, undetermined) = (self.all(), Blame::Undetermined(Doubt::Timing));
         // In a race, a slower link or disk cannot be told from just another timing.
         let is_race = self.reproduced()? < MAJORITY;
         let is_luck = |it: &Suspects| is_race && self.commands(*it).any(suspects::only_slows);
@@ -123,38 +162,44 @@ impl Search {
         // Several faults may each be enough, so that leaving out only one of them changes nothing.
         let (mut groups, mut named) = (Vec::new(), 0);
         while self.arises(named, 0)? {
-            let group = self.without_luck(self.enough_among(all & !named)?)?;
+            let group = self.without_luck(self.enough_among(all & !named, lacking)?)?;
             let causes = group.named & !lucky;
             match (group.named, causes) {
-                (0, _) => return Ok(unblamed),
-                (_, 0) => return Ok(Blame::Undetermined(Doubt::Timing)),
+                (0, _) => return Ok(None),
+                (_, 0) => return Ok(Some(undetermined)),
                 _ => {}
             }
             groups.push(self.commands(causes).cloned().collect());
             named |= causes;
         }
-        Ok(match self.tally(named, None)? {
-            Some(tally) => Blame::Commands(groups, tally),
-            None => Blame::Undetermined(Doubt::Timing),
-        })
+        if !lacking.is_shown_by(self.result(named, None, 0)?) {
+            return Ok(None);
+        }
+        let tally = self.tally(named, None)?;
+        Ok(Some(
+            tally.map_or(undetermined, |it| Blame::Commands(groups, it)),
+        ))
     }
 
-    /// Leaves out one suspect after the other, newest first, as long as the fact still arises.
-    fn enough_among(&self, pool: Suspects) -> Known<Group> {
+    /// Leaves out one suspect after the other, as long as the fact still arises: newest first, and
+    /// those that have acted last. Those that have completed the fact stay in any case.
+    fn enough_among(&self, pool: Suspects, lacking: Lacking) -> Known<Group> {
         let mut group = Group {
             kept: pool,
-            named: 0,
+            named: pool & self.completed,
         };
-        for suspect in members(pool).rev() {
+        let open = pool & !self.completed;
+        let idle_first = members(open & self.acted).chain(members(open & !self.acted));
+        for suspect in idle_first.rev() {
             let result = self.result(self.only(group.kept & !suspect), None, 0)?;
             let refused = self.set_of(&result.refused);
-            if result.ending.is_none() {
-                group.kept &= !(suspect | refused);
-                group.named &= group.kept;
-            } else if refused & group.named == 0 && !result.is_moot {
-                // A command that only makes another one possible, as a crash does for a wipe, stays
-                // in the replays without being named.
-                group.named |= suspect;
+            // A command that only makes a named one possible, as a crash does for a wipe, stays in
+            // the replays without being named. So does one that makes the occasion.
+            match result.ending {
+                _ if refused & group.named != 0 => {}
+                None => group.kept &= !(suspect | refused),
+                Some(_) if lacking.is_shown_by(result) => group.named |= suspect,
+                Some(_) => {}
             }
         }
         Ok(group)
@@ -162,7 +207,7 @@ impl Search {
 
     /// Drops the suspects that matter in no other timing, and so have only shifted the run's own.
     fn without_luck(&self, mut group: Group) -> Known<Group> {
-        for suspect in members(group.named).rev() {
+        for suspect in members(group.named & !self.completed).rev() {
             if group.named == suspect {
                 break;
             }
@@ -215,19 +260,25 @@ impl Search {
         Ok(tally.map(|it| (setting, it)))
     }
 
-    /// `None` unless a change prevents the fact in the run's own timing and in most of all.
+    /// `None` unless a change prevents the fact in the run's own timing and in most of all. Replays
+    /// with the occasion and replays without it are never counted together.
     fn tally(&self, omitted: Suspects, setting: Option<ConfigChange>) -> Known<Option<Tally>> {
-        let Some(mut ending) = self.result(omitted, setting, 0)?.ending else {
+        let is_moot = |it: ReplayEnding| it == ReplayEnding::NoOccasion;
+        let own = self.result(omitted, setting, 0)?.ending;
+        let Some(mut ending) = own.filter(|it| setting.is_none() || !is_moot(*it)) else {
             return Ok(None);
         };
         let (mut prevented, reproduced) = (0, self.reproduced()?);
         for timing in 0..TIMINGS {
-            if let Some(other) = self.result(omitted, setting, timing)?.ending {
+            let other = self.result(omitted, setting, timing)?.ending;
+            if let Some(other) = other.filter(|it| is_moot(*it) == is_moot(ending)) {
                 prevented += 1;
-                ending = if other == ending {
-                    ending
-                } else {
-                    ReplayEnding::Otherwise
+                ending = match (ending, other) {
+                    _ if other == ending => ending,
+                    (ReplayEnding::Unconfirmed, _) | (_, ReplayEnding::Unconfirmed) => {
+                        ReplayEnding::Unconfirmed
+                    }
+                    _ => ReplayEnding::Otherwise,
                 };
             }
         }
@@ -279,6 +330,13 @@ impl Search {
     fn set_of(&self, steps: &[u64]) -> Suspects {
         let is_among = |bit: &Suspects| self.commands(*bit).any(|it| steps.contains(&it.at_step));
         members(self.all()).filter(is_among).sum()
+    }
+}
+
+impl Lacking {
+    fn is_shown_by(self, result: &TrialResult) -> bool {
+        (result.ending)
+            .is_some_and(|it| it != ReplayEnding::NoOccasion || self == Self::OccasionToo)
     }
 }
 

@@ -36,8 +36,6 @@ pub(super) struct TrialResult {
     pub(super) ending: Option<ReplayEnding>,
     /// The original steps of the commands that had become impossible.
     pub(super) refused: Vec<u64>,
-    /// Whether the command that the question is about is among them.
-    pub(super) is_moot: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -143,10 +141,6 @@ impl Trial {
         }
         Some(TrialResult {
             ending: run.probe.ending(&run.state),
-            is_moot: run
-                .probe
-                .command
-                .is_some_and(|it| run.refused.contains(&it)),
             refused: std::mem::take(&mut run.refused),
         })
     }
@@ -188,10 +182,11 @@ impl Replayed for WatchedRun {
     }
 
     fn repeat(&mut self, recorded: &Recorded) {
-        self.probe.before_command(recorded, &self.state.world);
         if let Command::Reseed(seed) = *recorded.command {
             self.reseed(seed);
-        } else if !self.perform(&recorded.command) {
+        } else if self.perform(&recorded.command) {
+            self.probe.note_command(recorded, &self.state.world);
+        } else {
             self.refused.push(recorded.at_step);
         }
     }

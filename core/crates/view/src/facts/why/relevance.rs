@@ -103,7 +103,10 @@ impl Wait {
         let is_free = |id: &ServerId| !obstacles.iter().any(|it| concerns(it, *id));
         let voters = world.ensemble().voters.iter().copied();
         let free = Vec::from_iter(voters.filter(|id| is_free(id) && (*id != own || own == leader)));
-        let has_quorum = is_enough(world, &free) && commits_with(world, leader, &free);
+        // A server that wants to join counts by its own member list.
+        let has_quorum = is_enough(world, &free)
+            && commits_with(world, leader, &free)
+            && commits_with(world, own, &free);
         !(is_free(&own) && is_free(&leader) && (is_decided || has_quorum))
     }
 }

@@ -84,6 +84,11 @@ impl<'a> Writes<'a> {
         )
     }
 
+    /// The number of steps after which the newest leader had begun its epoch.
+    pub(crate) fn last_established_in(&self) -> Option<u64> {
+        Some(self.notes.leaders(self.steps()).last()?.0)
+    }
+
     /// The writes of the history that ends at `own` which the one that ends at `other` lacks.
     pub(crate) fn only_in(&self, own: Zxid, other: Zxid) -> impl Iterator<Item = WriteId> {
         let all = self.transactions().map(|it| self.txn(it));

@@ -25,8 +25,8 @@ impl Finding {
             Blame::NoFault => None,
             _ if setting.is_some() => None,
             Blame::Regardless if matches!(question, Question::Restore { .. }) => Some(phrase!(
-                "No fault is to blame: it also happens in a replay with only the restore.",
-                "这与故障无关：只保留恢复操作重放，结果也一样。"
+                "No fault is to blame: it also happens with only the restore and what that needs.",
+                "这与故障无关：只保留恢复及其必需的操作，结果也一样。"
             )),
             blame => Some(of_nothing(blame)),
         };
@@ -75,13 +75,13 @@ fn of_commands(
         [_] => phrase!("; without that", "；去掉这些操作"),
         [one, other] if one.len() + other.len() == 2 => {
             phrase!(
-                ". Either is enough; without both",
+                ". Either alone is enough; with neither",
                 "，任何一个都足以造成这个结果；两个都去掉"
             )
         }
         _ => phrase!(
-            ". A part of that is enough; without any of it",
-            "，其中一部分就足以造成这个结果；全部去掉"
+            ". Fewer of these actions would have been enough; with none of them",
+            "，其中几个就足以造成这个结果；全部去掉"
         ),
     };
     let or = setting.map(|it| phrase!(", or with {it}", "，或者改用 {it}"; it = name(it)));
@@ -101,8 +101,8 @@ fn of_nothing(blame: &Blame) -> Phrase {
             )
         }
         Blame::Undetermined(Doubt::OlderFaults) => phrase!(
-            "the newest faults made no difference, and older ones were not tested",
-            "最近的故障与此无关，更早的没有检验"
+            "it also happens without the newest faults, and older ones were not tested",
+            "去掉最近的故障结果也一样，更早的故障没有检验"
         ),
         _ => {
             return phrase!(
@@ -140,14 +140,32 @@ fn counted(question: &Question, tally: Tally) -> Phrase {
     match 2 * reproduced > TIMINGS {
         true => count,
         false => phrase!(
-            "{count}. This is a race: with nothing left out, only {reproduced} of them had it",
-            "{count}。这取决于时序：原样重放也只有 {reproduced} 次如此"; count, reproduced
+            "{count}. Timing played a part too: the same actions give this result in only \
+             {reproduced} of {all} replays",
+            "{count}。这也与时序有关：操作不变，{all} 次重放中也只有 {reproduced} 次是这个结果";
+            count, reproduced, all = TIMINGS
         ),
     }
 }
 
 fn ending(question: &Question, ending: ReplayEnding) -> Phrase {
     match (ending, question) {
+        (ReplayEnding::NoOccasion, Question::Won(_) | Question::NotWon(_)) => {
+            phrase!("there is no such election", "就不会有这次选举")
+        }
+        (ReplayEnding::NoOccasion, Question::Watch { .. }) => {
+            phrase!("the watch has nothing to report", "就没有需要通知的变更")
+        }
+        (ReplayEnding::NoOccasion, Question::Unanswered(..) | Question::Waiting(_)) => {
+            phrase!("no such request is made", "就不会发出这个请求")
+        }
+        (ReplayEnding::NoOccasion, _) => phrase!("it does not come to that", "就不会走到这一步"),
+        (ReplayEnding::Unconfirmed, _) => {
+            phrase!(
+                "the write is not lost after an OK",
+                "写入不会在返回成功后丢失"
+            )
+        }
         (ReplayEnding::Kept, _) => phrase!("the write is kept", "写入得以保留"),
         (ReplayEnding::Reply(code), _) => {
             phrase!("the request gets {it}", "请求返回 {it}"; it = code.name())
@@ -155,7 +173,9 @@ fn ending(question: &Question, ending: ReplayEnding) -> Phrase {
         (ReplayEnding::Leads(id), _) => phrase!("{id} leads", "由 {id} 担任 Leader"; id),
         (_, Question::Gone(_)) => phrase!("no such write is lost", "没有丢失这样的写入"),
         (_, Question::Stale(_)) => phrase!("the read is not stale", "没有读到旧数据"),
-        (_, Question::Failed(_)) => phrase!("this failure is avoided", "就不会这样失败"),
+        (_, Question::Failed(_) | Question::Backup(..) | Question::Restore { .. }) => {
+            phrase!("this failure is avoided", "就不会这样失败")
+        }
         (_, Question::Unanswered(..) | Question::Waiting(_)) => {
             phrase!("the request is answered", "请求得到了响应")
         }
@@ -164,16 +184,18 @@ fn ending(question: &Question, ending: ReplayEnding) -> Phrase {
         }
         (_, Question::NotServing(id)) => phrase!("{id} serves", "{id} 正常提供服务"; id),
         (_, Question::SessionEnded(_)) => phrase!("the session survives", "会话没有结束"),
-        (_, Question::ClaimLost(_)) => phrase!("it is not lost", "就不会失去"),
-        (_, Question::Refused { .. }) => phrase!("the refusals are avoided", "不再有这样的拒绝"),
-        (_, Question::Watch { .. }) => phrase!("the notification is on time", "通知及时送达"),
-        (_, Question::NotWon(id)) => phrase!("{id} does not lose", "{id} 没有落选"; id),
+        (_, Question::ClaimLost(_)) => phrase!("the client does not lose it", "就不会失去"),
+        (_, Question::Refused { .. }) => phrase!("no such refusal lasts", "不会一直被拒绝"),
+        (_, Question::Watch { is_missed, .. }) => match is_missed {
+            true => phrase!("the notification arrives", "通知能够送达"),
+            false => phrase!("the notification is on time", "通知及时送达"),
+        },
         (_, Question::TwoLeaders(..)) => {
-            phrase!("there is one leader at a time", "没有出现两个 Leader")
+            phrase!("there is no second leader", "没有出现两个 Leader")
         }
-        (_, Question::Backup(..)) => phrase!("this failure is avoided", "就不会这样失败"),
-        (_, Question::Restore { .. }) => phrase!("the restore holds", "恢复得以生效"),
         (_, Question::Broken(_)) => phrase!("the guarantee holds", "这项保证成立"),
-        (_, Question::Won(id)) => phrase!("{id} does not win", "{id} 没有当选"; id),
+        (_, Question::Won(_) | Question::NotWon(_)) => {
+            phrase!("another server leads", "由另一台服务器担任 Leader")
+        }
     }
 }
