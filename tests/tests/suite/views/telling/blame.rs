@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use zablab_core::base::Instant;
 use zablab_core::base::rng::{Dice, Subject};
+use zablab_core::base::{Instant, ServerId};
 use zablab_core::history::replay::{Replay, Replayed, ScheduleReader};
 use zablab_core::history::{Keep, Recorded, Timeline};
 use zablab_core::protocol::zab::state::Role;
@@ -23,7 +23,7 @@ use super::{Verdict, assert_none, ensure, improvised, log_of, seeds};
 pub(super) struct Tested {
     pub(super) answer: Answer,
     pub(super) finding: Finding,
-    other: Option<OtherRun>,
+    pub(super) other: Option<OtherRun>,
     is_offered: bool,
 }
 
@@ -81,6 +81,25 @@ fn replayed(timeline: &Timeline, from: u64, mut replay: Replay) -> Timeline {
     run.0
 }
 
+/// A replay from `from` steps to `end`, without the commands of the steps `omitted`.
+pub(super) fn schedule(timeline: &Timeline, from: u64, end: &World, omitted: Vec<u64>) -> Replay {
+    let mut reader = ScheduleReader::new(timeline, from, end);
+    let schedule = std::iter::repeat_with(|| reader.step(timeline));
+    Replay::new(schedule.flatten().next().expect("it ends").into(), omitted)
+}
+
+pub(super) fn built(timeline: &Timeline, OtherRun { from, replay, tail }: OtherRun) -> Timeline {
+    let mut other = replayed(timeline, from, replay);
+    let end = other.now() + tail;
+    while other.step_until(end).is_some() {}
+    other
+}
+
+pub(super) fn leads(world: &World, id: ServerId) -> bool {
+    let mut peer = world.host(id).process.iter();
+    serves(world, id) && peer.any(|it| it.role() == Role::Leading)
+}
+
 sweep!(a_replay_with_nothing_left_out_is_the_same_run);
 fn a_replay_with_nothing_left_out_is_the_same_run(extent: Extent) {
     for seed in seeds(extent.seeds(200)) {
@@ -95,33 +114,24 @@ fn a_replay_with_nothing_left_out_is_the_same_run(extent: Extent) {
         };
         let from = timeline.len() * (seed % 3) / 3;
         let end = timeline.world_at(timeline.len());
-        let mut reader = ScheduleReader::new(timeline, from, &end);
-        let schedule = std::iter::repeat_with(|| reader.step(timeline))
-            .flatten()
-            .next();
-        let replay = Replay::new(schedule.expect("it ends").into(), Vec::new());
+        let replay = schedule(timeline, from, &end, Vec::new());
         // Further events may be due at the last instant.
         let again = replayed(timeline, from, replay).world_at(timeline.len());
         assert_eq!(again.digest(), end.digest(), "seed {seed}");
     }
 }
 
-fn check_other_run(timeline: &Timeline, it: &Tested) -> Verdict {
+pub(super) fn check_other_run(timeline: &Timeline, it: &Tested) -> Verdict {
     let Blame::Commands(_, tally) = &it.finding.blame else {
         ensure!(it.other.is_none());
         return Ok(());
     };
-    let OtherRun { from, replay, tail } = it.other.clone().ok_or("there is no other run")?;
-    let mut other = replayed(timeline, from, replay);
-    let end = other.now() + tail;
-    while other.step_until(end).is_some() {}
+    let other = built(timeline, it.other.clone().ok_or("there is no other run")?);
     let world = other.world();
-    let leads = |id| {
-        let mut peer = world.host(id).process.iter();
-        serves(world, id) && peer.any(|it| it.role() == Role::Leading)
-    };
+    let leads = |id| leads(world, id);
     let machines = || world.config().machines();
     match (&it.answer.wait.question, tally.ending) {
+        (_, ReplayEnding::NoOccasion) => {}
         (_, ReplayEnding::Leads(id)) => {
             ensure!(leads(id));
         }

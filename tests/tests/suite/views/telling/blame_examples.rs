@@ -174,12 +174,31 @@ fn an_answer_names_the_actions_that_matter_and_no_others() {
             "no-leader",
             "cut 1 3; crash 2 process",
         ),
-        // S3 leads without these faults too.
+        // S3 leads without these faults too, but without either there is no election.
         (
             "crash 2 process; a create /x; until quiet; wipe 2; crash 1 process; run 3s; \
              restart 2; run 5s",
             "won",
-            "",
+            "crash 2 process; crash 1 process",
+        ),
+        // The crash of the leader only makes the election, which S2 loses for its own.
+        (
+            "crash 2 process; a create /x; until quiet; crash 3 process; restart 2; run 5s",
+            "not-elected",
+            "crash 2 process",
+        ),
+        // The cut would be enough, but it is between servers of which one is down by now.
+        (
+            "crash 1 process; run 1s; cut 2 3; run 5s; crash 2 power; run 3s",
+            "no-leader",
+            "crash 1 process; crash 2 power",
+        ),
+        // The freeze holds up the notification, and the crash ends its connection for good.
+        (
+            "client b server=2; a create /d; until quiet; b watch /d; until quiet; pause 2; \
+             a set /d; run 500ms; crash 2 process; run 3s; a set /d; run 1s",
+            "watch",
+            "pause 2; crash 2 process",
         ),
         (
             "client b server=1; until quiet; pause 1; b get /x; a create /x; until reply a OK; \

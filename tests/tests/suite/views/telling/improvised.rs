@@ -56,7 +56,7 @@ pub(super) fn script(seed: u64) -> Vec<String> {
 }
 
 /// A fault and its repair.
-fn fault(dice: &mut Dice, count: u64) -> (String, String) {
+pub(super) fn fault(dice: &mut Dice, count: u64) -> (String, String) {
     // The last server usually leads.
     let s = dice.between(1, count + 2).min(count);
     let t = (s + dice.below(count - 1)) % count + 1;
