@@ -24,6 +24,8 @@ const PICTURES: &[(&str, &str)] = &[
     ("images/restore.zh-CN.svg", "figure undo-a-delete --layout storage --animate --at restored --lang zh-CN"),
     ("images/storage.svg", "figure automatic-recovery --layout storage --at fuzzy --no-caption --lang en"),
     ("images/storage.zh-CN.svg", "figure automatic-recovery --layout storage --at fuzzy --no-caption --lang zh-CN"),
+    ("images/plot.svg", "experiment pipeline --lang en"),
+    ("images/plot.zh-CN.svg", "experiment pipeline --lang zh-CN"),
     ("images/messages.svg", "figure stale-read --at stale"),
     ("images/clients.svg", "figure lock-by-hand --at waiting"),
     ("images/story.png", "--query s=leader-dies&ui=story --hash at=beat:power-loss"),
