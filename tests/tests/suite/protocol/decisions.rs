@@ -50,7 +50,7 @@ names! {
 }
 
 names! {
-    NO_DISK_LOGS, no_disk_log, NoDiskLog: BeginsLater TooLong Broken
+    NO_DISK_LOGS, no_disk_log, NoDiskLog: BeginsLater MayHaveGap TooLong Broken
 }
 
 #[test]

@@ -10,6 +10,7 @@ use crate::protocol::zab::election::Vote;
 use crate::protocol::zab::sync_plan::SyncPlan;
 use zablab_store::base::{ClientId, ServerId, SessionId};
 use zablab_store::model::{Epoch, ErrorCode, Members, Zxid};
+use zablab_store::storage::FileName;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Decision {
@@ -234,7 +235,7 @@ pub enum Decision {
     /// A snapshot is due, but one is already running.
     TooBusyToSnap,
     /// Old files are removed.
-    Purged { files: u32 },
+    Purged { purge: Arc<Purge> },
     /// The disk refused a write.
     DiskRefused,
     /// An operator replaced the server's tree with the admin command `restore`.
@@ -248,6 +249,18 @@ pub enum Decision {
         /// memory.
         durable: bool,
     },
+}
+
+/// What a purge deletes and keeps. Each list has the oldest file first.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Purge {
+    /// How many snapshots its rule keeps, if the disk has that many.
+    pub retain: usize,
+    /// The snapshots that the rule has counted. One that is unfinished is not among them.
+    pub kept_snapshots: Vec<FileName>,
+    pub kept_logs: Vec<FileName>,
+    pub deleted_snapshots: Vec<FileName>,
+    pub deleted_logs: Vec<FileName>,
 }
 
 /// Why a server gave up its role, or why a leader dropped a learner.

@@ -165,6 +165,8 @@ pub struct Client {
     pub state: ClientState,
     /// The client's session, or 0 if it has not had one yet.
     pub session: SessionId,
+    /// When it got each of its sessions. At any other time, a server has only confirmed one again.
+    pub sessions_begun: Vec<Instant>,
     /// The negotiated session timeout in milliseconds, or the requested one until it has a session.
     pub timeout_ms: i32,
     /// Highest zxid it has seen.
@@ -206,7 +208,7 @@ pub struct Client {
     pub(super) failed_attempts: usize,
     pub(super) created: Instant,
     pub(super) next_cxid: i32,
-    pub(super) last_heard: Instant,
+    pub last_heard: Instant,
     /// When a server last sent anything or accepted a connection.
     pub(super) last_sign: Instant,
     pub(super) wake: Option<EventKey>,
@@ -237,6 +239,7 @@ impl Client {
             server: None,
             state: ClientState::Connecting,
             session: SessionId(0),
+            sessions_begun: Vec::new(),
             timeout_ms: i32::try_from(timeout.as_ms()).unwrap_or(i32::MAX),
             last_zxid: Zxid::ZERO,
             history: VectorSync::new_sync(),

@@ -14,7 +14,7 @@ use crate::base::Order;
 use crate::model::Zxid;
 
 /// The smallest number of snapshots that a purge keeps.
-pub(crate) const RETAIN_MIN: usize = 3;
+pub const RETAIN_MIN: usize = 3;
 
 /// Which snapshots a purge counts as usable when it decides what to delete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -39,15 +39,21 @@ pub fn whole_snapshots(disk: &impl ReadFiles, tmp: bool) -> Vec<(Zxid, FileName)
     found
 }
 
+/// The newest `retain` snapshots (at least three) that a purge counts as usable, newest first.
+pub fn retained(disk: &Disk, retain: usize, trust: Trust) -> Vec<(Zxid, FileName)> {
+    let mut trusted = match trust {
+        Trust::Whole => whole_snapshots(disk, true),
+        Trust::Durable => whole_snapshots(&disk.durable_view(), false),
+    };
+    trusted.truncate(retain.max(RETAIN_MIN));
+    trusted
+}
+
 /// Returns the operations that delete the files not needed by the newest `retain` snapshots (at least
 /// three). Like ZooKeeper, it treats files with an invalid zxid in their name as old. With
 /// [`Trust::Durable`], a snapshot with a temporary name is kept.
 pub fn ops(disk: &Disk, retain: usize, trust: Trust) -> Vec<FileOp> {
-    let trusted = match trust {
-        Trust::Whole => whole_snapshots(disk, true),
-        Trust::Durable => whole_snapshots(&disk.durable_view(), false),
-    };
-    let Some((oldest, _)) = trusted.iter().take(retain.max(RETAIN_MIN)).next_back() else {
+    let Some((oldest, _)) = &retained(disk, retain, trust).pop() else {
         return Vec::new();
     };
     let logs = log_files(disk);

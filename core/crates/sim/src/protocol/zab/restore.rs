@@ -45,7 +45,7 @@ impl Peer {
         self.db = tree.clone();
         self.committed_log.clear();
         self.service.forget_watches();
-        let sessions = self.tracked_sessions(cx.now);
+        let sessions = self.tracked_sessions(cx.now, false);
         if let RoleState::Leading(leading) = &mut self.part {
             leading.sessions = sessions;
         }

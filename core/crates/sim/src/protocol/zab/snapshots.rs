@@ -11,19 +11,22 @@
 //! In ZooKeeper: `SyncRequestProcessor` (the thread it starts), `FileSnap`,
 //! `ZooKeeperServer.takeSnapshot`, `PurgeTxnLog`.
 
+use std::sync::Arc;
+
 use super::jobs::Then;
 use super::peer::{Cx, Peer, RoleState};
 use super::sync_plan::SyncMode;
 use crate::protocol::config::Config;
-use crate::protocol::decision::Decision;
+use crate::protocol::decision::{Decision, Purge};
 use crate::protocol::machine::{Effect, Timer, WalkOptions};
 use crate::protocol::switch::Profile;
 use crate::protocol::switch::Switch;
-use zablab_store::base::Duration;
+use zablab_store::base::{Duration, Order};
 use zablab_store::model::Zxid;
 use zablab_store::storage::purge::{self, Trust};
 use zablab_store::storage::{
-    DiskStep, FileName, FileOp, ReadFiles, SnapshotPolicy, SnapshotWriter, SyncTarget,
+    Disk, DiskStep, FileName, FileOp, ReadFiles, SnapshotPolicy, SnapshotWriter, SyncTarget, scan,
+    snapshot,
 };
 
 /// The pause between two batches of nodes while a snapshot is written.
@@ -228,15 +231,34 @@ impl Peer {
         } else {
             Trust::Whole
         };
-        let ops = purge::ops(cx.disk, retain as usize, trust);
-        cx.out.decide(Decision::Purged {
-            files: ops.len() as u32,
-        });
+        let retain = (retain as usize).max(purge::RETAIN_MIN);
+        let ops = purge::ops(cx.disk, retain, trust);
+        let purge = Arc::new(summary(cx.disk, &ops, retain, trust));
+        cx.out.decide(Decision::Purged { purge });
         let mut steps: Vec<DiskStep> = ops.into_iter().map(DiskStep::Op).collect();
         if self.sync_directory() {
             steps.push(DiskStep::Sync(SyncTarget::Directory));
         }
         self.start_job(cx, steps, Then::Nothing);
+    }
+}
+
+/// Sorts the files of `disk` by what the purge with these operations does to them.
+fn summary(disk: &Disk, ops: &[FileOp], retain: usize, trust: Trust) -> Purge {
+    let mut deleted = Vec::from_iter(ops.iter().map(|op| op.name().clone()));
+    deleted.retain(|name| name.starts_with("snapshot."));
+    deleted.order_by_key(|name| snapshot::zxid_of(name));
+    // A snapshot whose deletion is not durable yet is counted, but it is gone all the same.
+    let kept = purge::retained(disk, retain, trust).into_iter().rev();
+    let kept = kept.filter(|(_, name)| disk.content(name).is_some());
+    let logs = scan::log_files(disk).into_iter().map(|(_, name)| name);
+    let (deleted_logs, kept_logs) = logs.partition(|name| ops.iter().any(|op| op.name() == name));
+    Purge {
+        retain,
+        kept_snapshots: kept.map(|(_, name)| name).collect(),
+        kept_logs,
+        deleted_snapshots: deleted,
+        deleted_logs,
     }
 }
 

@@ -17,7 +17,7 @@ impl Peer {
     pub(super) fn serve_alone(&mut self, cx: &mut Cx<'_>) {
         self.drop_orphans();
         self.number_sessions(cx);
-        let sessions = self.tracked_sessions(cx.now);
+        let sessions = self.tracked_sessions(cx.now, false);
         let last = self.db.last_zxid;
         let mut leading = Leading::new(self.id, self.accepted);
         leading.phase = Phase::Broadcast;

@@ -97,8 +97,12 @@ pub enum SyncReason {
 /// of committed transactions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum NoDiskLog {
-    /// It starts after the learner's last zxid, because older files were purged or never existed.
+    /// Read from the learner's last zxid on, it begins with a later one. The file with that zxid
+    /// was purged, or the leader has never logged it.
     BeginsLater,
+    /// The learner's last zxid is older than the snapshot that the leader has last loaded or
+    /// received, and the log may have a gap before that snapshot.
+    MayHaveGap,
     /// There is too much log to send, so a SNAP is preferred. The limit is a third of the newest snapshot's size. The log file
     /// that holds the learner's last zxid is not counted, only the later files.
     TooLong,

@@ -213,7 +213,7 @@ impl Peer {
         self.db.last_zxid = Zxid::new(epoch, 0);
         self.vote.peer_epoch = epoch;
         self.number_sessions(cx);
-        let sessions = self.tracked_sessions(cx.now);
+        let sessions = self.tracked_sessions(cx.now, true);
         let half_tick = self.config.tick.divided_by(2);
         let RoleState::Leading(leading) = &mut self.part else {
             return;
@@ -282,21 +282,24 @@ fn disk_log(
     floor: Zxid,
     switches: Switches,
 ) -> Result<Vec<Arc<Record>>, NoDiskLog> {
+    // As in ZooKeeper, the first record is looked at before the size.
+    let mut log = scan::records(cx.disk, peer, LastLog::MayBeTorn).peekable();
+    match log.peek() {
+        Some(Ok(first)) if first.record.zxid() <= peer => {}
+        Some(Ok(_)) => return Err(NoDiskLog::BeginsLater),
+        _ => return Err(NoDiskLog::Broken),
+    }
     if switches.on(Switch::CheckDiskLog) && peer < floor {
-        return Err(NoDiskLog::BeginsLater);
+        return Err(NoDiskLog::MayHaveGap);
     }
     // Without a snapshot the limit is 0, which ZooKeeper reads as no limit.
     let limit = newest_snapshot_size(cx.disk).unwrap_or(0) * 33 / 100;
     if limit > 0 && bytes_behind(cx.disk, peer) > limit {
         return Err(NoDiskLog::TooLong);
     }
-    let mut records: Vec<Arc<Record>> = Vec::new();
-    for found in scan::records(cx.disk, peer, LastLog::MayBeTorn) {
-        let found = found.map_err(|_| NoDiskLog::Broken)?;
-        if records.is_empty() && found.record.zxid() > peer {
-            return Err(NoDiskLog::BeginsLater);
-        }
-        records.push(found.record);
+    let mut records = Vec::new();
+    for found in log {
+        records.push(found.map_err(|_| NoDiskLog::Broken)?.record);
     }
     Ok(records)
 }

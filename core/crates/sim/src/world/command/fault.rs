@@ -8,7 +8,8 @@ use super::declaration::{
     Argument, CommandClass, DamageKind, Fault, FaultCommand, MenuEntry, MenuSection, Syntax,
 };
 use super::{Command, DiskFault};
-use zablab_store::base::ServerId;
+use zablab_store::base::{Duration, ServerId};
+use zablab_store::phrase::exactly;
 
 /// The table of all faults and repairs of a server or its disk. Menus list their entries in this order.
 pub static FAULTS: &[Fault] = &[
@@ -53,7 +54,14 @@ pub static FAULTS: &[Fault] = &[
         name: "clock",
         syntax: Syntax::Jump(|server, by_ms| Command::Clock { server, by_ms }),
         class: CommandClass::Fault,
-        sentence: |s, by| text!("The clock of {s} jumps by {ms} ms.", "{s} 的系统时钟跳变 {ms} ms。"; s, ms = by.number()),
+        sentence: |s, by| {
+            let time = exactly(Duration::from_ms(by.number().unsigned_abs()));
+            let way = match by.number() < 0 {
+                true => text!("back", "往回"),
+                false => text!("forward", "向前"),
+            };
+            text!("The clock of {s} jumps {way} by {time}.", "{s} 的系统时钟{way}跳了 {time}。"; s, way, time)
+        },
         menu: &[
             MenuEntry::new(MenuSection::Host, "clock-forward", |_| {
                 text!("Wall clock + 1 h", "系统时钟 + 1 小时")

@@ -4,13 +4,14 @@ use super::event::ballot;
 use super::source::Citation;
 use super::source::Paper::{Broadcast, Discovery, Oracle, Synchronization};
 use super::{SubjectNames, members, z};
+use crate::words::names::listed;
 use zablab_sim::protocol::Decision;
-use zablab_sim::protocol::decision::LeaveReason;
+use zablab_sim::protocol::decision::{LeaveReason, Purge};
 use zablab_sim::protocol::zab::sync_plan::{NoDiskLog, SyncMode, SyncPlan, SyncReason};
 use zablab_store::base::{ServerId, Text};
-use zablab_store::model::Zx;
+use zablab_store::model::Zxid;
 use zablab_store::phrase::{Phrase, ToPhrase};
-use zablab_store::storage::snapshot;
+use zablab_store::storage::{FileName, snapshot};
 
 /// Decides whether `zablab run` prints a decision without being asked.
 pub(crate) enum DecisionKind {
@@ -206,7 +207,9 @@ decisions! { |decision, s, quorum, all|
         );
     AcceptedEpochAgain { epoch } => Reason, Citation::of_phase("Learner.registerWithLeader", Discovery),
         short: phrase!(
-            "{s} had accepted e{epoch} before. It follows, but its answer does not count.", "{s} 以前接受过 e{epoch}，它会跟随，但响应不计数。"; s, epoch
+            "{s} has accepted e{epoch} before, so it makes no new promise, and only says where its \
+             log ends.",
+            "{s} 以前接受过 e{epoch}，所以不再重新承诺，只告知自己的日志写到了哪里。"; s, epoch
         );
     RefusedEpoch { offered, accepted } => Reason, Citation::of_phase("Learner.registerWithLeader", Discovery), role: true,
         short: phrase!(
@@ -223,12 +226,13 @@ decisions! { |decision, s, quorum, all|
             "{quorum} has accepted e{epoch}. Next, the logs are made equal.", "{quorum}的服务器已接受 e{epoch}，接下来对齐日志。"; quorum, epoch
         );
     PlannedSync { learner, peer, plan } => Reason, Citation::of_phase("LearnerHandler.syncFollower", Synchronization), role: true,
-        short: planned(s, *learner, z(*peer), plan);
+        short: planned(s, *learner, *peer, plan);
     Truncated { to } => Reason, Citation::of_phase("Learner.syncWithLeader", Synchronization), role: true,
         short: phrase!("{s} cuts its log back to {zxid}.", "{s} 把事务日志截断到 {zxid}。"; s, zxid = z(*to));
     NeedsSnap => Reason, Citation::OURS, role: true,
         short: phrase!(
-            "After the cut, {s} would have no snapshot to start from, so it asks for a full copy.", "截断后 {s} 将没有可用的快照，所以它请求全量同步。"; s
+            "After the cut, {s} could not rebuild its tree from its files, so it asks for a full copy.",
+            "截断后 {s} 无法用剩下的文件重建数据树，所以它请求全量同步。"; s
         );
     LoadedSnap { zxid } => Reason, Citation::of_phase("Learner.syncWithLeader", Synchronization), role: true,
         short: phrase!(
@@ -253,7 +257,8 @@ decisions! { |decision, s, quorum, all|
         short: phrase!("{s} is up to date and serves clients.", "{s} 已同步，开始服务客户端。"; s);
     QuorumOfAcks { zxid, acks } => Reason, Citation::of_phase("Leader.tryToCommit", Broadcast),
         short: phrase!(
-            "{n} voters have sent an ACK for {zxid}: a majority.", "{n} 台投票服务器已对 {zxid} 回复 ACK，过半。"; n = acks.len(), zxid = z(*zxid)
+            "With {acks}, {zxid} has enough ACKs.", "{acks} 已对 {zxid} 回复 ACK，数量足够。";
+            acks = listed(acks.iter().map(ToPhrase::phrase).collect()), zxid = z(*zxid)
         );
     LateAck { from, zxid } => Choice, Citation::of_phase("Leader.processAck", Broadcast),
         short: phrase!(
@@ -344,11 +349,11 @@ decisions! { |decision, s, quorum, all|
         short: members::local_session(s, *session, *change);
     ExpiredSession { session } => Reason, Citation::code("SessionTrackerImpl.run"),
         short: phrase!(
-            "{s} ends session {session}. To delete its ephemeral znodes is a proposal, too.", "{s} 判定会话 {session} 过期。删除它的临时节点也要作为提案发出。"; s, session
+            "{s} ends session {session}. That is a write too.", "{s} 判定会话 {session} 过期，这也是一次写入。"; s, session
         ),
         long: phrase!(
-            "{leader} ends the session of {client}. That is a write too, and it deletes the session’s ephemeral znodes.",
-            "{leader} 判定{client}的会话过期。这也是一次写入，会删除该会话的临时节点。";
+            "{leader} ends the session of {client}. That is a write too.",
+            "{leader} 判定{client}的会话过期。这也是一次写入。";
             leader = all.who.text, client = all.client.as_ref()?
         );
     SessionRevalidated { session, valid: true } => Choice, Citation::code("Leader.revalidateSession"),
@@ -392,7 +397,7 @@ decisions! { |decision, s, quorum, all|
             }
         );
     FreshDisk { trusted: true } => Reason, Citation::code("FileTxnSnapLog.restore"), role: true,
-        short: phrase!("The disk of {s} is empty: it is a new server.", "{s} 的磁盘为空，这是一台新服务器。"; s);
+        short: phrase!("The disk of {s} is empty, so it starts as a new server.", "{s} 的磁盘为空，所以它作为新服务器启动。"; s);
     FreshDisk { .. } => Reason, Citation::code("FileTxnSnapLog.restore"), role: true,
         short: phrase!(
             "The disk of {s} is empty. It may follow, but its vote does not count.", "{s} 的磁盘为空。它可以跟随，但选票不计数。"; s
@@ -418,8 +423,8 @@ decisions! { |decision, s, quorum, all|
         short: phrase!(
             "{s} takes no snapshot now: it is still writing one, or its data is being replaced.", "{s} 此刻不生成快照：上一份还没写完，或者它的数据正在被替换。"; s
         );
-    Purged { files } => Reason, Citation::code("PurgeTxnLog.purge"),
-        short: phrase!("{s} deletes {files} old files.", "{s} 清理了 {files} 个旧文件。"; s, files);
+    Purged { purge } => Reason, Citation::code("PurgeTxnLog.purge"),
+        short: purged(s, purge);
     DiskRefused => Reason, Citation::code("SyncRequestProcessor.run"), role: true,
         short: phrase!("{s} cannot go on without that write.", "写不进去，{s} 无法继续。"; s);
     Restored { zxid, durable: false, .. } => Reason, Citation::code("ZooKeeperServer.restoreFromSnapshot"), role: true,
@@ -435,7 +440,46 @@ decisions! { |decision, s, quorum, all|
         );
 }
 
-fn planned(s: ServerId, learner: ServerId, peer: Zx, plan: &SyncPlan) -> Phrase {
+fn purged(s: ServerId, purge: &Purge) -> Phrase {
+    let kept = files(&purge.kept_snapshots, &purge.kept_logs);
+    let deleted = files(&purge.deleted_snapshots, &purge.deleted_logs);
+    let (n, has) = (purge.retain, purge.kept_snapshots.len());
+    let deletes = match purge.deleted_snapshots.len() + purge.deleted_logs.len() {
+        0 => phrase!("{s} deletes nothing", "{s} 没有删除任何文件"; s),
+        _ => phrase!("{s} deletes {deleted}", "{s} 删除 {deleted}"; s, deleted),
+    };
+    match has {
+        0 => phrase!(
+            "{deletes}, because no snapshot is complete on its disk.",
+            "{deletes}，因为它的磁盘上还没有完整的快照。"; deletes
+        ),
+        _ if has < n => phrase!(
+            "{deletes}. A purge keeps up to {n} complete snapshots with their logs: {kept}.",
+            "{deletes}。清理最多保留 {n} 份完整的快照和它们需要的日志：{kept}。"; deletes, n, kept
+        ),
+        _ => phrase!(
+            "{deletes}. The newest {n} complete snapshots and their logs stay: {kept}.",
+            "{deletes}。保留最新的 {n} 份完整快照和它们需要的日志：{kept}。"; deletes, n, kept
+        ),
+    }
+}
+
+/// Names the files. More than two of a kind become a range.
+fn files(snapshots: &[FileName], logs: &[FileName]) -> Phrase {
+    let mut all = Vec::new();
+    for kind in [snapshots, logs] {
+        match kind {
+            [first, _, .., last] => {
+                all.push(phrase!("{first} to {last}", "{first} 至 {last}"; first, last));
+            }
+            _ => all.extend(kind.iter().map(ToPhrase::phrase)),
+        }
+    }
+    listed(all)
+}
+
+fn planned(s: ServerId, learner: ServerId, last: Zxid, plan: &SyncPlan) -> Phrase {
+    let peer = z(last);
     let SyncPlan {
         mode,
         count,
@@ -466,18 +510,12 @@ fn planned(s: ServerId, learner: ServerId, peer: Zx, plan: &SyncPlan) -> Phrase 
                 "{learner} 的日志在旧 epoch 走了另一条路，需要全量同步（SNAP）。"; learner
             ),
             SyncReason::Nothing => phrase!(
-                "{learner} has nothing to continue from, so it gets a full copy (SNAP).", "{learner} 没有可接续的日志，需要全量同步（SNAP）。"; learner
+                "{learner} reports nothing to continue from, so it gets a full copy (SNAP).", "{learner} 报告没有可接续的日志，需要全量同步（SNAP）。"; learner
             ),
-            SyncReason::TooOld {
-                disk: NoDiskLog::TooLong,
-                ..
-            } => phrase!(
-                "The logs that {learner} lacks are larger than a third of the snapshot, so it gets a full copy (SNAP).",
-                "{learner} 要补的日志超过快照大小的三分之一，所以改为全量同步（SNAP）。"; learner
-            ),
-            SyncReason::TooOld { .. } => phrase!(
-                "The log of {s} starts too late to continue that of {learner}, so it sends a full copy (SNAP).",
-                "{s} 的日志起点太晚，接不上 {learner} 的日志，所以改为全量同步（SNAP）。"; s, learner
+            SyncReason::TooOld { disk, .. } => phrase!(
+                "{why}, so {learner} gets a full copy (SNAP).",
+                "{why}，所以 {learner} 需要全量同步（SNAP）。";
+                why = no_disk_log(s, last, *disk), learner
             ),
             // The only other reason for a SNAP is `UnknownEpoch`.
             _ => phrase!(
@@ -490,10 +528,36 @@ fn planned(s: ServerId, learner: ServerId, peer: Zx, plan: &SyncPlan) -> Phrase 
     }
 }
 
+/// Why a leader does not send a DIFF from its log on disk to a learner whose last zxid is `peer`.
+pub(crate) fn no_disk_log(s: ServerId, peer: Zxid, why: NoDiskLog) -> Phrase {
+    let (is_no_write, peer) = (peer.is_epoch_start(), z(peer));
+    match why {
+        _ if is_no_write => phrase!(
+            "A DIFF from disk must continue from a write",
+            "从磁盘补发的 DIFF 必须接在某次写入之后"
+        ),
+        NoDiskLog::TooLong => phrase!(
+            "The missing logs exceed a third of the snapshot",
+            "要补的日志超过快照大小的三分之一"
+        ),
+        NoDiskLog::BeginsLater => {
+            phrase!("The log of {s} has no record {peer}", "{s} 的日志里没有 {peer}"; s, peer)
+        }
+        NoDiskLog::MayHaveGap => phrase!(
+            "{s} trusts no log from before its loaded snapshot",
+            "{s} 加载过更新的快照，不再信任快照之前的日志"; s
+        ),
+        NoDiskLog::Broken => phrase!(
+            "The log of {s} cannot continue from {peer}", "{s} 的日志接不上 {peer}"; s, peer
+        ),
+    }
+}
+
 /// The sentence for a TRUNC, after a clause on what the follower has too much.
 pub(crate) fn truncation(surplus: &Phrase, plan: &SyncPlan) -> Phrase {
     let then = match plan.count {
         0 => Phrase::default(),
+        1 => phrase!(", then one write is sent", "，再补发 1 条事务"),
         n => phrase!(", then {n} writes are sent", "，再补发 {n} 条事务"; n),
     };
     phrase!(
@@ -529,15 +593,18 @@ fn went_looking(s: ServerId, why: LeaveReason) -> Phrase {
 fn because(why: LeaveReason) -> Phrase {
     match why {
         LeaveReason::ConnectionLost => phrase!("the connection broke", "连接断开"),
-        LeaveReason::Silence => phrase!("it was silent for too long", "沉默太久"),
+        LeaveReason::Silence => phrase!(
+            "nothing has come from it for too long",
+            "太久没有收到它的消息"
+        ),
         LeaveReason::LeaderUnreachable => phrase!("the leader cannot be reached", "连不上 Leader"),
         LeaveReason::NoQuorum => {
             phrase!("no majority followed in time", "没有过半的服务器按时跟随")
         }
         LeaveReason::InitLimit => phrase!("initLimit is over", "initLimit 已到"),
         LeaveReason::HigherPromise => phrase!(
-            "a voter has accepted a higher epoch",
-            "有投票服务器接受了更高的 epoch"
+            "another server has accepted a higher epoch",
+            "有服务器接受了更高的 epoch"
         ),
         LeaveReason::OldEpoch => phrase!("the offered epoch is too old", "对方的 epoch 太旧"),
         LeaveReason::CounterUsedUp => {
@@ -559,7 +626,7 @@ fn because(why: LeaveReason) -> Phrase {
             phrase!("it needs a full copy of the data tree", "它需要整棵数据树")
         }
         LeaveReason::Reconfigured => phrase!("the member list has changed", "成员列表已变更"),
-        LeaveReason::SlowAck => phrase!("it did not send its ACK in time", "未及时回复 ACK"),
+        LeaveReason::SlowAck => phrase!("its ACK has not come in time", "没有按时收到它的 ACK"),
         LeaveReason::Restored => phrase!(
             "it writes a restored data tree to disk",
             "它要把恢复的数据树落盘"

@@ -2,18 +2,7 @@
 
 use zablab_store::base::Duration;
 use zablab_store::phrase::Phrase;
-
-/// A duration that someone has chosen, such as a delay or a timeout: `200 ms`, `1.25 s`, `2 min`.
-pub fn exactly(time: Duration) -> Phrase {
-    const MINUTE: u64 = 60_000_000;
-    const HOUR: u64 = 60 * MINUTE;
-    match time.as_us() {
-        us @ ..1_000_000 => phrase!("{n} ms", "{n} 毫秒"; n = decimal(us, 3)),
-        us if us.is_multiple_of(HOUR) => phrase!("{n} h", "{n} 小时"; n = us / HOUR),
-        us if us.is_multiple_of(MINUTE) => phrase!("{n} min", "{n} 分钟"; n = us / MINUTE),
-        us => phrase!("{n} s", "{n} 秒"; n = decimal(us, 6)),
-    }
-}
+pub use zablab_store::phrase::exactly;
 
 /// A duration in milliseconds, or from one second on in tenths of seconds.
 pub fn lasting(time: Duration) -> Phrase {
@@ -43,18 +32,6 @@ pub(crate) fn measured(time: Duration) -> String {
 /// Microseconds as the run's clock shows them: `1.256 s`.
 pub(crate) fn clock(us: u64) -> String {
     format!("{}.{:03} s", us / 1_000_000, us / 1_000 % 1_000)
-}
-
-/// Moves the point of `count` to the left by `places`, and writes no zeros at the end.
-fn decimal(count: u64, places: u32) -> String {
-    match places {
-        0 => count.to_string(),
-        _ if count.is_multiple_of(10) => decimal(count / 10, places - 1),
-        _ => {
-            let (unit, width) = (10_u64.pow(places), places as usize);
-            format!("{}.{:0width$}", count / unit, count % unit)
-        }
-    }
 }
 
 #[cfg(test)]

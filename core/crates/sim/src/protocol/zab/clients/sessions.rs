@@ -25,6 +25,10 @@ pub struct Tracked {
     pub timeout_ms: i32,
     /// When it expires, rounded up to a whole tick.
     pub expires: Instant,
+    /// When its timeout last began to run.
+    pub since: Instant,
+    /// True if a new leader has started that timeout, and has had no word of the session since.
+    pub is_restarted: bool,
     /// True once the leader has proposed a closeSession for this session.
     pub closing: bool,
     /// The server through which its client last connected. After a change of leader it is `None` until the client reconnects
@@ -38,6 +42,8 @@ impl Tracked {
         Self {
             timeout_ms,
             expires: bucket(now, timeout_ms, tick),
+            since: now,
+            is_restarted: false,
             closing: false,
             owner: None,
         }
@@ -190,6 +196,7 @@ impl Peer {
         for (session, timeout_ms) in touched {
             if let Some(tracked) = leading.sessions.get_mut(session) {
                 tracked.timeout_ms = *timeout_ms;
+                (tracked.since, tracked.is_restarted) = (now, false);
                 tracked.expires = tracked.expires.max(bucket(now, *timeout_ms, tick));
             }
         }
@@ -207,11 +214,23 @@ impl Peer {
     pub(in crate::protocol::zab) fn tracked_sessions(
         &self,
         now: Instant,
+        is_restarted: bool,
     ) -> BTreeMap<SessionId, Tracked> {
-        let tick = self.config.tick;
+        let tracked = |timeout_ms| Tracked {
+            is_restarted,
+            ..Tracked::new(timeout_ms, now, self.config.tick)
+        };
         let all = self.db.sessions.iter();
-        all.map(|(id, timeout_ms)| (*id, Tracked::new(*timeout_ms, now, tick)))
+        all.map(|(id, timeout_ms)| (*id, tracked(*timeout_ms)))
             .gather()
+    }
+
+    /// The record of a session whose timeout this server watches.
+    pub fn tracked(&self, session: SessionId) -> Option<&Tracked> {
+        self.service.local.get(&session).or(match &self.part {
+            RoleState::Leading(leading) => leading.sessions.get(&session),
+            _ => None,
+        })
     }
 
     /// Arms the timer that expires sessions. It fires at the next whole tick, because expiry times are rounded up to ticks.

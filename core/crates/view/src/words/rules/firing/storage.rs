@@ -28,7 +28,8 @@ impl ServerStep<'_> {
                 "began at `{zxid}`, ended at `{end}`", "始于 `{zxid}`，止于 `{end}`";
                 zxid = z(zxid), end = z(fuzzy_to)
             ),
-            Decision::Purged { files } => {
+            Decision::Purged { ref purge } => {
+                let files = purge.deleted_snapshots.len() + purge.deleted_logs.len();
                 phrase!("deletes `{files}` of its files", "删除 `{files}` 个文件"; files)
             }
             Decision::Recovered {
