@@ -16,9 +16,13 @@ use zablab_view::incidents::{
 use zablab_view::moves::Move;
 use zablab_view::writes::Gone;
 
-use super::{Played, Verdict, anomalies, clients, decisions, effects, ensure, log_of};
+use zablab_view::watching::RenewedWatches;
 
-pub(super) const KINDS: [&str; 26] = [
+use super::{Played, Verdict, anomalies, clients, decisions, effects, ensure, log_of, upkeep};
+
+pub(super) const KINDS: [&str; 28] = [
+    "revived",
+    "restarted",
     "lost",
     "session",
     "refused",
@@ -89,6 +93,8 @@ pub(super) const fn kind(incident: &Incident) -> &'static str {
         Incident::TwoLeaders(_) => "two leaders",
         Incident::BackupStalled(_) => "backup stalled",
         Incident::RestoreFailed(_) => "restore",
+        Incident::Revived(_) => "revived",
+        Incident::TimeoutRestarted(..) => "restarted",
     }
 }
 
@@ -115,9 +121,11 @@ fn holds(run: &Played<'_>, step: &Step, incident: &Incident) -> Verdict {
         Incident::Struck(fault, message) => return struck(run, step, *fault, message),
         Incident::SessionEnded(end) => return clients::has_ended(run, step, end),
         Incident::RefusedAgain(refusal) => return clients::is_refused_again(run, step, refusal),
-        Incident::WatchesRenewed(client, server) => {
+        Incident::WatchesRenewed(client, server, kind) => {
             let (before, own) = (run.before(step), End::Client(*client));
-            ensure!(!before.clients()[usize::from(client.0)].watches.is_empty());
+            let all = before.clients()[usize::from(client.0)].watches.list();
+            let lasts = !(all.persistent.is_empty() && all.recursive.is_empty());
+            ensure!(!all.is_empty() && lasts == (*kind != RenewedWatches::OneTime));
             ensure!(step.actor == Actor::Server(*server));
             ensure!(matches!(&step.cause, Cause::Delivered(it) if it.from == own));
         }
@@ -150,6 +158,10 @@ fn holds(run: &Played<'_>, step: &Step, incident: &Incident) -> Verdict {
         Incident::TwoLeaders(rivalry) => return anomalies::both_lead(rivalry, world),
         Incident::BackupStalled(stall) => return anomalies::has_stalled(stall, step, world),
         Incident::RestoreFailed(restore) => return anomalies::has_failed(restore, run, step),
+        Incident::Revived(revival) => return upkeep::is_revived(run, step, revival),
+        Incident::TimeoutRestarted(leader, client) => {
+            return upkeep::is_restarted(run, step, *leader, *client);
+        }
     }
     Ok(())
 }
@@ -340,7 +352,9 @@ fn answered(run: &Played<'_>, step: &Step, answer: &BadAnswer) -> Verdict {
             .cloned()
     };
     let asked = entry(run.after(step)).ok_or("no such request")?;
-    ensure!(entry(run.before(step)).is_none_or(|it| it.outcome == RequestOutcome::Pending));
+    // A request can still be on its way when its client gives up.
+    let ends_now = entry(run.before(step)).is_none_or(|it| it.outcome == RequestOutcome::Pending);
+    ensure!(ends_now || answer.flaw == AnswerFlaw::NeverProposed);
     let holds = match (answer.flaw, &asked.outcome) {
         (AnswerFlaw::Error(error), RequestOutcome::Told { reply, .. }) => reply.outcome() == error,
         (AnswerFlaw::OwnAttempt(zxid), RequestOutcome::Told { reply, .. }) => {
@@ -349,10 +363,12 @@ fn answered(run: &Played<'_>, step: &Step, answer: &BadAnswer) -> Verdict {
                 (history.iter()).filter(|it| matches!(it.outcome, RequestOutcome::Unknown { .. }));
             reply.outcome() != ErrorCode::Ok
                 && unanswered.any(|first| {
+                    // A new leader commits its history without applying it in a step of its own.
                     first.request.path() == asked.request.path()
-                        && is_applied_by(run.up_to(step), |record| {
-                            record.zxid() == zxid
-                                && record.txn.header.request() == (first.session, first.cxid)
+                        && run.timeline.monitor().ledger().any(|(record, at, _)| {
+                            (record.zxid(), record.txn.header.request())
+                                == (zxid, (first.session, first.cxid))
+                                && at < step.id
                         })
                 })
         }

@@ -4,13 +4,16 @@
 mod anomalies;
 mod blame;
 mod blame_examples;
+mod blame_occasions;
 mod cases;
 mod claims;
 mod clients;
 mod completeness;
+mod grammar;
 mod improvised;
 mod outline;
 mod reading;
+mod upkeep;
 mod views;
 mod why;
 
@@ -162,10 +165,13 @@ sweep!(an_improvised_run_is_told_truly_and_wholly);
 fn an_improvised_run_is_told_truly_and_wholly(extent: Extent) {
     let (mut seen, mut faults) = (BTreeSet::new(), Vec::new());
     for seed in seeds(extent.seeds(extent.pick(800, 2_000))) {
-        let mut lines = improvised::script(seed);
-        let runner = outages::play(&mut lines);
-        let fault = check(runner.timeline(), &mut seen).err();
-        faults.extend(fault.map(|why| format!("seed {seed}: {why}\nscript: {}", lines.join("; "))));
+        let upkeep = seed.is_multiple_of(4).then(|| upkeep::script(seed));
+        for mut lines in upkeep.into_iter().chain([improvised::script(seed)]) {
+            let runner = outages::play(&mut lines);
+            let fault = check(runner.timeline(), &mut seen).err();
+            let script = lines.join("; ");
+            faults.extend(fault.map(|why| format!("seed {seed}: {why}\nscript: {script}")));
+        }
     }
     assert_none(&faults);
     let all = claims::KINDS

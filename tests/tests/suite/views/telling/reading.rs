@@ -11,21 +11,22 @@ use zablab_core::world::{Actor, Cause, Command, End, Outcome, RequestOutcome, St
 use zablab_view::moves::{Move, MoveKind};
 
 use super::claims::kind;
-use super::{Played, Verdict, decisions, effects, ensure, log_of};
+use super::{Played, Verdict, decisions, effects, ensure, log_of, upkeep};
 
 const WORDS_MAX: usize = 25;
 
 /// A line, and one of the steps that it describes.
 pub(super) struct Reading<'a> {
-    line: &'a str,
-    step: &'a Step,
-    world: &'a World,
+    pub(super) line: &'a str,
+    pub(super) step: &'a Step,
+    pub(super) world: &'a World,
+    pub(super) run: &'a Played<'a>,
 }
 
 type Claim = fn(&Reading<'_>) -> Option<bool>;
 
 /// Words, and what must hold in every step that is described with them.
-pub(super) const CLAIMS: [(&str, Claim); 15] = [
+pub(super) const CLAIMS: [(&str, Claim); 26] = [
     ("does not have.", |it| {
         let (zxid, leader) = (zxids(it.line)[0], servers(it.line)[1]);
         let mut log = log_of(it.world, leader).into_iter();
@@ -99,22 +100,58 @@ pub(super) const CLAIMS: [(&str, Claim); 15] = [
         Some(it.world.config().protocol.has_leader() && leads(it.world, it.server()?))
     }),
     ("steps down", |it| Some(!leads(it.world, it.server()?))),
+    ("complete snapshots", upkeep::names_purged_files),
+    ("has purged its log", upkeep::has_purged_the_log),
+    ("has no record", |it| Some(!upkeep::leader_had_record(it)?)),
+    ("exceed a third", upkeep::leader_had_record),
+    ("deletes the ephemeral", |it| {
+        let all = upkeep::doomed_ephemerals(it)?;
+        let named = all.iter().filter(|path| it.line.contains(*path)).count();
+        let more = format!("and {} more", all.len().checked_sub(1)?);
+        Some(named == all.len() || named == 1 && it.line.contains(&more))
+    }),
+    ("no ephemeral znode to delete", |it| {
+        Some(upkeep::doomed_ephemerals(it)?.is_empty())
+    }),
+    ("so the timeout of", upkeep::is_silent_since),
+    ("has its quorum without", upkeep::names_late_reports),
+    (" in a new role.", |it| {
+        let (id, (_, rejoin)) = (it.server()?, it.line.split_once(" alone.")?);
+        let observes = |world: &World| world.host(id).ensemble().observers.contains(&id);
+        let has_changed = observes(it.run.before(it.step)) != observes(it.world);
+        Some(has_changed == servers(rejoin.split('.').next()?).contains(&id))
+    }),
+    ("makes no new promise", |it| {
+        Some(it.step.before?.accepted == it.step.after?.accepted)
+    }),
+    ("has named its successor", |it| {
+        let names = |it: &Decision| matches!(it, Decision::NamedSuccessor { .. });
+        let mut own = it.run.up_to(it.step).iter();
+        Some(own.any(|step| step.actor == it.step.actor && decisions(step).any(names)))
+    }),
 ];
 
 impl Reading<'_> {
-    const fn server(&self) -> Option<ServerId> {
+    pub(super) const fn server(&self) -> Option<ServerId> {
         match self.step.actor {
             Actor::Server(id) => Some(id),
             _ => None,
         }
     }
 
-    fn sender(&self) -> Option<End> {
+    pub(super) fn sender(&self) -> Option<End> {
         match &self.step.cause {
             Cause::Delivered(it) => Some(it.from),
             _ => None,
         }
     }
+}
+
+fn refused_records(step: &Step) -> impl Iterator<Item = Zxid> {
+    step.outcomes.iter().filter_map(|it| match it {
+        Outcome::Refused(Effect::Append { record, .. }) => Some(record.zxid()),
+        _ => None,
+    })
 }
 
 fn leads(world: &World, id: ServerId) -> bool {
@@ -129,13 +166,13 @@ fn words(line: &str) -> impl Iterator<Item = &str> {
     line.split(|it: char| !it.is_ascii_alphanumeric() && it != '·')
 }
 
-fn servers(line: &str) -> Vec<ServerId> {
+pub(super) fn servers(line: &str) -> Vec<ServerId> {
     words(line)
         .filter_map(|it| it.strip_prefix('S')?.parse().ok().map(ServerId))
         .collect()
 }
 
-fn zxids(line: &str) -> Vec<Zxid> {
+pub(super) fn zxids(line: &str) -> Vec<Zxid> {
     let zxid = |word: &str| {
         let (epoch, counter) = word.strip_prefix('e')?.split_once('·')?;
         Some(Zxid::new(Epoch(epoch.parse().ok()?), counter.parse().ok()?))
@@ -152,7 +189,12 @@ pub(super) fn claims(
 ) -> Verdict {
     let world = run.after(step);
     for (words, holds) in CLAIMS.into_iter().filter(|it| line.contains(it.0)) {
-        let verdict = holds(&Reading { line, step, world });
+        let verdict = holds(&Reading {
+            line,
+            step,
+            world,
+            run,
+        });
         ensure!(verdict != Some(false), words);
         seen.extend(verdict.map(|_| words));
     }
@@ -177,6 +219,7 @@ pub(super) fn check(run: &Played<'_>, shown: &Move, seen: &mut BTreeSet<&'static
     });
     let routine = en.trim_end_matches(" A new leader first writes a snapshot.");
     ensure!(is_of_vault || !incidents.is_empty() || routine.split(' ').count() <= WORDS_MAX);
+    counts_refusals(run, shown)?;
     let is_weighted = run.timeline.world().config().ensemble.quorum != Quorum::Majority;
     ensure!(!is_weighted || !en.contains("majority"));
     for incident in incidents {
@@ -185,9 +228,30 @@ pub(super) fn check(run: &Played<'_>, shown: &Move, seen: &mut BTreeSet<&'static
             kind(incident)
         );
     }
-    for step in shown.told.iter().filter(|_| shown.kind == MoveKind::Plain) {
-        claims(run, en, run.step(*step), seen)?;
+    for step in shown.told.iter().map(|it| run.step(*it)) {
+        let purges = decisions(step).any(|it| matches!(it, Decision::Purged { .. }));
+        if shown.kind == MoveKind::Plain || purges {
+            claims(run, en, step, seen)?;
+        }
     }
+    Ok(())
+}
+
+/// A count of what a full disk refuses is a claim about a whole move, which is usually folded.
+fn counts_refusals(run: &Played<'_>, shown: &Move) -> Verdict {
+    let Some((_, rest)) = shown.line.en.split_once("full disk") else {
+        return Ok(());
+    };
+    let count = |unit| rest.split_once(unit)?.0.rsplit(' ').next()?.parse().ok();
+    let steps = shown.steps.iter().map(|it| run.step(*it));
+    let attempts = Vec::from_iter(steps.filter_map(|it| refused_records(it).next()));
+    let writes = BTreeSet::from_iter(&attempts).len();
+    ensure!(
+        count(" writes").is_none_or(|it: usize| it == writes),
+        writes
+    );
+    let is_right = |it: usize| (it, 1) == (attempts.len(), writes);
+    ensure!(count(" attempts.").is_none_or(is_right), attempts);
     Ok(())
 }
 
@@ -218,6 +282,8 @@ fn words_for(kind: &str) -> &'static [&'static str] {
         "won" => &["is elected", "without a contest"],
         "two leaders" => &["claim to lead"],
         "backup stalled" => &[" stall."],
+        "revived" => &["brings back"],
+        "restarted" => &["timeout again"],
         "restore" => &["restore"],
         _ => &["Meanwhile"],
     }

@@ -4,16 +4,20 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use litemap::LiteMap;
+use zablab_sim::history::Timeline;
 use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::sync_plan::{SyncMode, SyncReason};
 use zablab_sim::protocol::{Decision, Effect};
-use zablab_sim::world::{Actor, Cause, Host, Outcome, Payload, Step, VaultEvent, World};
+use zablab_sim::world::{Actor, Cause, Command, Host, Outcome, Payload, Step, VaultEvent, World};
 use zablab_store::base::ServerId;
 use zablab_store::model::{Record, Zxid};
+use zablab_store::storage::FileName;
+use zablab_store::storage::scan::zxid_in_name;
 
 use crate::facts::decisions;
 use crate::facts::servers::log_index::LogIndex;
+use crate::facts::why::actions;
 use crate::facts::writes::{Gone, Told, WriteId, WriteState, Writes};
 
 #[derive(Clone, Debug)]
@@ -65,7 +69,7 @@ impl DiscardedWrite {
     }
 }
 
-/// What a leader has of the last write that it tells a follower to cut off.
+/// What a leader has of the last write of a follower that gets a TRUNC or SNAP.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LeadersCopy {
     Missing,
@@ -73,6 +77,8 @@ pub(crate) enum LeadersCopy {
     OpenProposal,
     /// A defect has kept it out of the leader's history.
     OnlyLogged,
+    /// It has purged the log file in which that write would be.
+    Purged,
 }
 
 #[derive(Default)]
@@ -93,7 +99,12 @@ impl Discards {
     }
 
     /// Returns what the acting server's leader had at their last sync.
-    pub(super) fn note_plans(&mut self, step: &Step, world: &World) -> Option<LeadersCopy> {
+    pub(super) fn note_plans(
+        &mut self,
+        step: &Step,
+        world: &World,
+        timeline: &Timeline,
+    ) -> Option<LeadersCopy> {
         let Actor::Server(id) = step.actor else {
             return None;
         };
@@ -122,6 +133,7 @@ impl Discards {
                 let copy = match plan.mode {
                     SyncMode::Trunc if is_open => LeadersCopy::OpenProposal,
                     SyncMode::Trunc if is_logged() => LeadersCopy::OnlyLogged,
+                    SyncMode::Snap if has_purged(timeline, world, id, *peer) => LeadersCopy::Purged,
                     _ => LeadersCopy::Missing,
                 };
                 self.tails.insert(*learner, copy);
@@ -237,4 +249,21 @@ fn may_discard(step: &Step) -> bool {
 /// Nobody misses the transaction of a session or of a failed request.
 fn changes_data(record: &Record) -> bool {
     !record.txn.body.is_of_session() && !record.txn.body.is_error()
+}
+
+/// Whether a purge on `server` has deleted the log file whose range includes `zxid`.
+fn has_purged(timeline: &Timeline, world: &World, server: ServerId, zxid: Zxid) -> bool {
+    let reaches_back = |logs: &[FileName]| logs.iter().any(|it| zxid_in_name(it, "log") <= zxid);
+    actions::so_far(timeline, world).iter().any(|it| {
+        matches!(*it.command, Command::Purge { server: own, .. } if own == server)
+            && timeline
+                .steps(it.at_step..it.at_step + 1)
+                .iter()
+                .any(|step| {
+                    decisions(step).any(|it| {
+                        matches!(it, Decision::Purged { purge }
+                        if reaches_back(&purge.deleted_logs) && !reaches_back(&purge.kept_logs))
+                    })
+                })
+    })
 }

@@ -10,6 +10,7 @@ mod election;
 mod messages;
 mod news;
 mod stalls;
+mod takeover;
 
 use std::mem::discriminant;
 use std::sync::Arc;
@@ -36,10 +37,12 @@ pub use discards::{Discard, DiscardedWrite};
 pub use election::Victory;
 pub use messages::MessageFault;
 pub use news::SenderState;
+pub use takeover::Revival;
 
 use super::decisions;
 use super::departures::AimedMessages;
 use super::lists::{ListTracker, ListsInStep};
+use super::watching::RenewedWatches;
 use super::writes::{Notes, Writes};
 
 #[derive(Clone, Debug)]
@@ -48,7 +51,7 @@ pub enum Incident {
     Struck(MessageFault, Arc<Message>),
     SessionEnded(SessionEnd),
     RefusedAgain(Refusal),
-    WatchesRenewed(ClientId, ServerId),
+    WatchesRenewed(ClientId, ServerId, RenewedWatches),
     LateNotification(WatchGap),
     DiskFull(ServerId, RefusedWrite),
     Discarded(DiscardedWrite),
@@ -72,6 +75,9 @@ pub enum Incident {
     /// A policy or log shipping begins to miss its turns.
     BackupStalled(BackupFailure),
     RestoreFailed(FailedRestore),
+    Revived(Revival),
+    /// A new leader gives the session of a silent client its whole timeout again.
+    TimeoutRestarted(ServerId, ClientId),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,7 +97,7 @@ impl Incident {
             (Self::RefusedAgain(one), Self::RefusedAgain(other)) => {
                 discriminant(&one.ground) == discriminant(&other.ground)
             }
-            (Self::WatchesRenewed(..), Self::WatchesRenewed(..)) => true,
+            (Self::WatchesRenewed(.., one), Self::WatchesRenewed(.., other)) => one == other,
             (Self::LateNotification(one), Self::LateNotification(other)) => {
                 (one.client, &one.path, one.kind) == (other.client, &other.path, other.kind)
             }
@@ -108,6 +114,7 @@ impl Incident {
                 },
             ) => !is_first && !other,
             (Self::BadAnswer(one), Self::BadAnswer(other)) => one.is_like(other),
+            (Self::TimeoutRestarted(one, _), Self::TimeoutRestarted(other, _)) => one == other,
             (Self::Won(one), Self::Won(other)) => one.leader == other.leader,
             (Self::OldNews(one, is), Self::OldNews(other, too)) => (one, is) == (other, too),
             _ => false,
@@ -209,12 +216,13 @@ impl<'a> FactTracker<'a> {
             );
             incidents.extend(self.election.victory(step, world).map(Incident::Won));
             facts.vote_change = self.election.pass(step, world);
-            facts.leaders_copy = self.discards.note_plans(step, world);
+            facts.leaders_copy = self.discards.note_plans(step, world, self.timeline);
             if let Some(notes) = self.notes {
                 let writes = Writes::at(world, monitor, notes);
                 incidents.extend(self.clients.pass(step, self.timeline, &writes));
                 let answers = answers::of(step, &writes);
-                incidents.extend(answers.into_iter().map(Incident::BadAnswer));
+                let lost = self.clients.lost_requests(&answers, &writes);
+                incidents.extend(answers.into_iter().chain(lost).map(Incident::BadAnswer));
                 let discarded = self.discards.pass(step, &writes);
                 incidents.extend(discarded.into_iter().map(Incident::Discarded));
             }
@@ -231,6 +239,12 @@ impl<'a> FactTracker<'a> {
     fn add_anomalies(&mut self, step: &Step, world: &World, incidents: &mut Vec<Incident>) {
         if decisions(step).any(|it| matches!(it, Decision::Established { .. })) {
             incidents.extend(Rivalry::of(world).map(Incident::TwoLeaders));
+            let revival = Revival::of(self.timeline, step, world);
+            // After a restore, what it brings back matters more than the timeouts.
+            match revival {
+                Some(it) => incidents.push(Incident::Revived(it)),
+                None => incidents.extend(takeover::restarted_timeouts(step, world)),
+            }
         }
         incidents.extend(self.restores.pass(step, world).map(Incident::RestoreFailed));
         let known = &mut self.stalled_backups;

@@ -414,8 +414,8 @@ fn sync_view(planned: &SyncDecision) -> SyncView {
             disk: NoDiskLog::BeginsLater,
             ..
         } => text!(
-            "; their logs have no write in common",
-            "；双方的日志没有共同的写入"
+            "; the leader’s log does not have its last write",
+            "；Leader 的日志里没有它的最后一条写入"
         ),
         _ => Text::default(),
     };

@@ -33,8 +33,8 @@ pub(super) struct MoveFacts {
     pub(super) request: Option<Arc<Request>>,
     /// Whether the move has a request or a reply other than for a write, such as a read.
     pub(super) has_reads: bool,
-    /// What the last proposal does, such as `create /p`.
-    pub(super) proposed: String,
+    /// The last proposal.
+    pub(super) proposed: Option<Arc<Record>>,
     /// The leader that assigned zxids in this move, with the first and last of them.
     pub(super) numbered: Option<(ServerId, Zxid, Zxid)>,
     /// The first and last write that a leader commits, and the number of ACKs for the last.
@@ -87,9 +87,17 @@ pub(super) struct MoveFacts {
     /// The number of watch notifications that arrive, and the clients that get them.
     pub(super) notifications: usize,
     pub(super) notified: Vec<End>,
-    /// The server at which the last of the `connected` clients gets its session.
-    pub(super) host: Option<End>,
+    /// The steps in which the `connected` clients learn of their sessions.
+    pub(super) confirmations: Vec<Step>,
     pub(super) closes_session: bool,
+    /// The number of sessions whose end is proposed in the move, and their ephemeral znodes.
+    pub(super) ended_sessions: usize,
+    pub(super) ephemerals: Vec<String>,
+    /// The servers that report to a leader after it has chosen its epoch in this move.
+    pub(super) late_reports: Vec<End>,
+    has_chosen_epoch: bool,
+    /// The servers that give up their role, because a new member list requires that.
+    pub(super) reconfigured: Vec<End>,
     /// Whether a server becomes the leader, and writes the snapshot with which that begins.
     pub(super) has_leaders_snapshot: bool,
     /// Whether the move is a leader's own fsync, and no PROPOSAL of that write has arrived yet.
@@ -158,7 +166,7 @@ impl MoveFacts {
         }
         match &step.cause {
             Cause::Delivered(message) => {
-                self.add_message(message);
+                self.add_message(message, step);
                 if !matches!(message.payload, Payload::Peer(_)) && self.steps <= caption::NAMED_MAX
                 {
                     self.exchanges.push(step.clone());
@@ -184,6 +192,10 @@ impl MoveFacts {
                     self.numbered = Some((leader, first, record.zxid()));
                     note(&mut self.proposers, step.actor.end());
                     self.add_proposal(record);
+                    if let TxnBody::CloseSession { paths: Some(paths) } = &record.txn.body {
+                        self.ended_sessions += 1;
+                        self.ephemerals.extend_from_slice(paths);
+                    }
                 }
                 (Outcome::Effect(Effect::Apply(record)), _) => self.add_record(record),
                 (Outcome::Notified { .. }, _) => {
@@ -227,7 +239,10 @@ impl MoveFacts {
         }
     }
 
-    fn add_message(&mut self, message: &Message) {
+    fn add_message(&mut self, message: &Message, step: &Step) {
+        if self.has_chosen_epoch && !self.senders.contains(&message.from) {
+            note(&mut self.late_reports, Some(message.from));
+        }
         note(&mut self.senders, Some(message.from));
         self.zxids = widened(self.zxids, message.payload.zxid().map(|it| (it, it)));
         match &message.payload {
@@ -244,7 +259,7 @@ impl MoveFacts {
             }
             Payload::ToClient(ServerPacket::Connected { timeout_ms, .. }) if *timeout_ms > 0 => {
                 note(&mut self.connected, Some(message.to));
-                self.host = Some(message.from);
+                self.confirmations.push(step.clone());
             }
             Payload::Peer(Packet::Proposal(record)) => self.add_proposal(record),
             Payload::Peer(Packet::Diff { .. } | Packet::Trunc { .. } | Packet::Snap { .. }) => {
@@ -254,8 +269,8 @@ impl MoveFacts {
         }
     }
 
-    fn add_proposal(&mut self, record: &Record) {
-        self.proposed = caption::subject(record.txn.body.word(), record.txn.body.path());
+    fn add_proposal(&mut self, record: &Arc<Record>) {
+        self.proposed = Some(Arc::clone(record));
         self.add_record(record);
     }
 
@@ -287,6 +302,10 @@ impl MoveFacts {
                 self.has_leaders_snapshot |=
                     (leads(step.before), leads(step.after)) == (Some(false), Some(true));
             }
+            Decision::ProposedEpoch { .. } => self.has_chosen_epoch = true,
+            Decision::WentLooking {
+                why: LeaveReason::Reconfigured,
+            } => note(&mut self.reconfigured, step.actor.end()),
             Decision::NamedSuccessor { successor } => self.successor = Some(*successor),
             Decision::Established { epoch, .. } => self.established = Some(*epoch),
             Decision::WentLooking { why } | Decision::DroppedLearner { why, .. } => {
@@ -345,6 +364,15 @@ impl MoveFacts {
     pub(super) fn append(&mut self, later: &Self) {
         self.steps += later.steps;
         self.until = self.until.max(later.until);
+        for end in &later.senders {
+            let is_late = self.has_chosen_epoch || later.late_reports.contains(end);
+            if is_late && !self.senders.contains(end) {
+                note(&mut self.late_reports, Some(*end));
+            }
+        }
+        self.has_chosen_epoch |= later.has_chosen_epoch;
+        self.ended_sessions += later.ended_sessions;
+        self.ephemerals.extend_from_slice(&later.ephemerals);
         for (ends, more) in [
             (&mut self.actors, &later.actors),
             (&mut self.senders, &later.senders),
@@ -393,7 +421,7 @@ impl MoveFacts {
         self.choices.extend(&later.choices);
         self.notifications += later.notifications;
         self.confirmed = later.confirmed.or(self.confirmed);
-        self.host = later.host.or(self.host);
+        self.confirmations.extend_from_slice(&later.confirmations);
         self.has_incidents |= later.has_incidents;
         self.is_decisive |= later.is_decisive;
         self.begins_phase |= later.begins_phase;

@@ -55,6 +55,7 @@ impl IncidentLog {
                 (Incident::Struck(MessageFault::SlowLink, _), true) => continue,
                 (Incident::RefusedAgain(_), true) => continue,
                 (Incident::RefusedAgain(_) | Incident::WatchesRenewed(..), _) => Importance::Told,
+                (Incident::TimeoutRestarted(..), _) => Importance::Told,
                 (Incident::OldNews(..), true) => Importance::Minor,
                 (Incident::Won(_) | Incident::TwoLeaders(_), _) | (_, true) => Importance::Told,
                 (_, false) => Importance::Decisive,

@@ -147,7 +147,9 @@ impl RecoveryMoves<'_> {
             true => phrase!("an older snapshot", "更早的快照"),
             false => phrase!("its newest snapshot", "最新的快照"),
         };
-        let line = match precedes_all_writes(zxid) {
+        // A fuzzy snapshot can have znodes although it began before the first write.
+        let is_empty = precedes_all_writes(zxid) && database.tree.len() == self.loaded.len();
+        let line = match is_empty {
             true => phrase!(
                 "{s} loads {which}, {file}. It is from before the first write, so the tree is still empty.",
                 "{s} 加载{which} {file}。它早于第一条事务，所以数据树还是空的。";
@@ -171,7 +173,7 @@ impl RecoveryMoves<'_> {
         };
         let (s, body) = (self.server, &last.record.txn.body);
         let (from, to) = (first.record.zxid(), last.record.zxid());
-        let what = caption::subject(body.word(), body.path());
+        let what = caption::transaction(body);
         let saved = |found: &Found| {
             let node = self.loaded.node(found.record.txn.body.path()?)?;
             Some(node.stat.mzxid)
@@ -222,8 +224,8 @@ impl RecoveryMoves<'_> {
                 s
             ),
             false => phrase!(
-                "The last record is only half written and cannot be read, so {s} drops it.",
-                "最后一条记录只写了一半，读不出来，所以 {s} 丢弃它。";
+                "The last record looks half written and cannot be read, so {s} drops it.",
+                "最后一条记录像是只写了一半，读不出来，所以 {s} 丢弃它。";
                 s
             ),
         };

@@ -162,6 +162,6 @@ impl BackupReplay {
 }
 
 fn described(record: &Record) -> Phrase {
-    let what = caption::subject(record.txn.body.word(), record.txn.body.path());
+    let what = caption::transaction(&record.txn.body);
     phrase!("{zxid} ({what})", "{zxid}（{what}）"; zxid = z(record.zxid()), what)
 }

@@ -5,6 +5,7 @@ use super::command::end;
 use super::{Caption, MessageRef, TxnRange, clause, client, command, decision, recipe, vault, z};
 use crate::Text;
 use crate::words::describe::findings;
+use crate::words::names::listed;
 use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::{HaltReason, Protocol, Timer};
 use zablab_sim::world::{CrashKind, CrashPoint};
@@ -126,6 +127,11 @@ pub(super) fn sentence(caption: &Caption) -> Phrase {
         Caption::Acked { server, run, .. } => phrase!(
             "{server} sends its ACK for {run}.", "{server} 对 {run} 回复 ACK。";
             server, run = span(run)
+        ),
+        Caption::Quorum {
+            zxid, voters: 1, ..
+        } => phrase!(
+            "The only voter has acknowledged {zxid}.", "唯一的投票服务器已确认 {zxid}。"; zxid = z(*zxid)
         ),
         Caption::Quorum {
             zxid,
@@ -251,10 +257,14 @@ pub(super) fn sentence(caption: &Caption) -> Phrase {
             why,
             next,
         } => client::turned_away(&Phrase::client(client), *server, *why, *next),
-        Caption::WatchesAgain { client, server } => phrase!(
-            "{client} sets its watches again at {server}. They fire only for what differs now.",
-            "{client}在 {server} 上重新注册 Watcher，只有现在仍有差异的才会触发。";
-            client = Phrase::client(client), server
+        Caption::WatchesAgain {
+            client,
+            server,
+            watches,
+        } => phrase!(
+            "{client} sets its watches again at {server}. {effect}",
+            "{client}在 {server} 上重新注册 Watcher。{effect}";
+            client = Phrase::client(client), server, effect = client::after_renewal(*watches)
         ),
         Caption::NeverSent { client, requests } => match requests.as_slice() {
             [one] => phrase!(
@@ -309,10 +319,11 @@ pub(super) fn sentence(caption: &Caption) -> Phrase {
             "{client}尚未连接，{request} 只能等待。";
             client = Phrase::client(client), request
         ),
-        Caption::Connected { client, server } => phrase!(
-            "{client} has a session at {server}.", "{client}在 {server} 上有了会话。";
-            client = Phrase::client(client), server
-        ),
+        Caption::Connected {
+            client,
+            server,
+            kind,
+        } => client::connected(&Phrase::client(client), *server, *kind),
         Caption::Expired(client) => phrase!(
             "{client} learns that its session has expired.", "{client}得知自己的会话已过期。";
             client = Phrase::client(client)
@@ -359,6 +370,16 @@ pub(super) fn span(run: &TxnRange) -> Phrase {
         _ => {
             phrase!("{first} to {last}", "{first} 至 {last}"; first = z(run.first), last = z(run.last))
         }
+    }
+}
+
+/// One or two paths, or the first and the number of the others.
+pub(crate) fn znodes(paths: &[String]) -> Phrase {
+    match paths {
+        [first, others @ ..] if others.len() > 1 => {
+            phrase!("{first} and {n} more", "{first} 和另外 {n} 个节点"; first, n = others.len())
+        }
+        _ => listed(paths.iter().map(ToPhrase::phrase).collect()),
     }
 }
 

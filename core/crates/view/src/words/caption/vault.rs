@@ -91,12 +91,16 @@ pub(crate) fn policy(order: &PolicyOrder) -> Text {
         Text::default,
         |every| text!(", an incremental one every {every}", "，每 {every}一次增量备份"; every = exactly(every)),
     );
-    let keep = order.keep.map_or_else(Text::default, |keep| {
-        text!(
+    let keep = order.keep.map_or_else(Text::default, |keep| match keep {
+        1 => text!(
+            "; one full one is kept, with the incremental ones after it",
+            "；保留 1 份全量备份及其后的增量备份"
+        ),
+        _ => text!(
             "; {keep} full ones are kept, with the incremental ones after them",
             "；保留 {keep} 份全量备份及其后的增量备份";
             keep
-        )
+        ),
     });
     let age = order.age.map_or_else(
         Text::default,
@@ -238,6 +242,16 @@ pub(in crate::words::caption) fn event(event: &VaultEvent) -> Phrase {
         VaultEvent::Stopped {
             backup,
             why,
+            done: 0,
+            ..
+        } => phrase!(
+            "{backup} stops before it has copied anything. {why}",
+            "{backup}还没有复制任何内容就停止了。{why}";
+            backup = Phrase::backup(backup), why = stopped(why)
+        ),
+        VaultEvent::Stopped {
+            backup,
+            why,
             done,
             all,
             ..
@@ -341,13 +355,17 @@ fn declaration(d: &Declared) -> Phrase {
 }
 
 fn restored(d: &Declared, epoch: i64) -> Phrase {
-    let sessions = match d.drop_sessions {
-        true => phrase!(
-            " All sessions ended, and {n} ephemeral znodes were deleted.",
-            "所有会话已结束，{n} 个临时节点随之删除。";
-            n = d.ephemerals
+    let sessions = match (d.drop_sessions, d.ephemerals) {
+        (false, _) => Phrase::default(),
+        (_, 0) => phrase!(" All sessions ended.", "所有会话已结束。"),
+        (_, 1) => phrase!(
+            " All sessions ended, and one ephemeral znode was deleted.",
+            "所有会话已结束，1 个临时节点随之删除。"
         ),
-        false => Phrase::default(),
+        (_, n) => phrase!(
+            " All sessions ended, and {n} ephemeral znodes were deleted.",
+            "所有会话已结束，{n} 个临时节点随之删除。"; n
+        ),
     };
     phrase!(
         "The data of {servers} now ends at {zxid}, and the epoch is e{epoch}. {price}{sessions}",

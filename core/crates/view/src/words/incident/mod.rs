@@ -4,6 +4,7 @@ mod answers;
 mod clients;
 mod election;
 mod messages;
+mod takeover;
 mod writes;
 
 use zablab_sim::check::Violation;
@@ -65,8 +66,8 @@ fn sentence(alike: &[&Incident], world: &World) -> Phrase {
             clients::session_ends(each!(Incident::SessionEnded(it) => it), world)
         }
         Incident::RefusedAgain(refusal) => clients::refused_again(refusal, world),
-        Incident::WatchesRenewed(..) => {
-            clients::watches_renewed(each!(Incident::WatchesRenewed(id, _) => *id), world)
+        Incident::WatchesRenewed(.., kind) => {
+            clients::watches_renewed(each!(Incident::WatchesRenewed(id, ..) => *id), *kind, world)
         }
         Incident::LateNotification(gap) => clients::late_notification(gap),
         Incident::DiskFull(..) => disk_full(each!(Incident::DiskFull(id, it) => (*id, *it)), world),
@@ -95,6 +96,11 @@ fn sentence(alike: &[&Incident], world: &World) -> Phrase {
         Incident::TwoLeaders(rivalry) => rivalry.sentence(),
         Incident::BackupStalled(stall) => stall.sentence(),
         Incident::RestoreFailed(restore) => restore.sentence(),
+        Incident::Revived(revival) => revival.sentence(world),
+        Incident::TimeoutRestarted(leader, _) => {
+            let silent: &Vec<_> = each!(Incident::TimeoutRestarted(_, it) => *it);
+            takeover::timeouts_restarted(*leader, silent, world)
+        }
     }
 }
 
@@ -111,13 +117,21 @@ fn names(ends: impl IntoIterator<Item = End>, world: &World) -> SubjectNames {
 
 fn disk_full(all: &[(ServerId, RefusedWrite)], world: &World) -> Phrase {
     let who = names(all.iter().map(|(id, _)| End::Server(*id)), world);
-    let (server, first) = all[0];
-    let is_once = all[1..]
-        .iter()
-        .all(|(id, it)| *id != server && *it == first);
-    let what = match first {
-        _ if !is_once => phrase!("{n} writes", " {n} 次写入"; n = all.len()),
+    // A server that has failed to log a write is sent the same one again when it rejoins.
+    let is_new = |at: &usize| all[..*at].iter().all(|it| it.1 != all[*at].1);
+    let (writes, n) = ((0..all.len()).filter(is_new).count(), all.len());
+    let is_repeated = (1..n).any(|at| all[..at].contains(&all[at]));
+    let what = match all[0].1 {
+        RefusedWrite::Record(_) if writes > 1 => {
+            phrase!("{writes} writes", " {writes} 个写入"; writes)
+        }
+        RefusedWrite::Record(zxid) if is_repeated => {
+            phrase!("{it} in {n} attempts", "写入 {it}，共 {n} 次"; it = z(zxid), n)
+        }
         RefusedWrite::Record(zxid) => phrase!("{it}", "写入 {it}"; it = z(zxid)),
+        RefusedWrite::Other if is_repeated => {
+            phrase!("{n} attempts to write", " {n} 次写入尝试"; n)
+        }
         RefusedWrite::Promise => phrase!(
             "the new epoch, so no promise is made",
             "保存新的 epoch，所以无法作出承诺"

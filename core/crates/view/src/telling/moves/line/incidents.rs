@@ -70,6 +70,7 @@ impl LineContext<'_> {
                     .unwrap_or_else(|| routine(self, subject)),
             ),
         };
+        let lead = lead.map(|it| self.with_ephemerals(it, subject));
         let lead = lead.map(|it| self.with_circumstance(it, subject));
         let untold = self
             .incidents
@@ -215,7 +216,7 @@ impl LineContext<'_> {
             }
             (MoveSubject::Request(_), _) if facts.steps == 1 => phrase!(
                 "{actors} gets {request} from {senders}.", "{actors} 收到{senders}的 {request}。";
-                actors, senders, request = caption::request(facts.request.as_deref()?)
+                actors, senders, request = caption::request_in_full(facts.request.as_deref()?)
             ),
             (MoveSubject::Request(_), _) => phrase!(
                 "{actors} gets {n} requests from {senders}.", "{actors} 收到{senders}的 {n} 个请求。";

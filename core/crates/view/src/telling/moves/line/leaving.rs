@@ -1,4 +1,4 @@
-//! The sentences for a leader that drops several servers or sessions at once, or steps down.
+//! The sentences for a leader that ends sessions, drops several servers at once, or steps down.
 
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::decision::LeaveReason;
@@ -9,8 +9,34 @@ use zablab_store::phrase::Phrase;
 use super::{LineContext, SubjectNames};
 use crate::telling::moves::classifying::{decided, dropped, expired};
 use crate::telling::moves::subject::MoveSubject;
+use crate::words::caption::{Caption, znodes};
 
 impl LineContext<'_> {
+    /// Adds what the proposed end of a session deletes. In a lesson, a close is left to its text.
+    pub(super) fn with_ephemerals(&self, line: Phrase, subject: &MoveSubject) -> Phrase {
+        let facts = self.facts;
+        let is_told = match subject {
+            MoveSubject::Expiry(_) => true,
+            MoveSubject::Silence(_) | MoveSubject::Alone(Caption::Died { .. }) => false,
+            _ => facts.is_unplanned,
+        };
+        let sessions = match facts.ended_sessions {
+            1 if is_told => phrase!("session", "会话"),
+            2.. if is_told => phrase!("sessions", "这些会话"),
+            _ => return line,
+        };
+        match &facts.ephemerals[..] {
+            [] => phrase!(
+                "{line} The {sessions} had no ephemeral znode to delete.",
+                "{line}{sessions}没有临时节点可删。"; line, sessions
+            ),
+            all => phrase!(
+                "{line} Ending the {sessions} deletes the ephemeral {it}.",
+                "{line}结束{sessions}会删除临时节点 {it}。"; line, sessions, it = znodes(all)
+            ),
+        }
+    }
+
     pub(super) fn of_leaving(&self, subject: &MoveSubject) -> Option<Phrase> {
         let (step, leader) = (self.facts.first.as_ref()?, &self.actors.text);
         let several =
@@ -23,8 +49,8 @@ impl LineContext<'_> {
                     _ => several(clients)?,
                 };
                 return Some(phrase!(
-                    "{leader} ends the sessions of {who}, which deletes their ephemeral znodes.",
-                    "{leader} 判定{who}的会话过期，它们的临时节点将被删除。"; leader, who
+                    "{leader} ends the sessions of {who}.", "{leader} 判定{who}的会话过期。";
+                    leader, who
                 ));
             }
             MoveSubject::Alone(caption) => decided(caption)?,

@@ -52,10 +52,17 @@ impl LineContext<'_> {
         let actors = &self.actors;
         Some(match subject {
             MoveSubject::Activate { word, leader, next } if leader == next => phrase!(
-                "{word} from {leader} commits the change, so {who} by {list} alone.",
-                "{leader} 的 {word} 表示变更已提交，{who} 从此只按 {list} 计数。";
+                "{word} from {leader} commits the change, so {who} by {list} alone.{rejoin}",
+                "{leader} 的 {word} 表示变更已提交，{who} 从此只按 {list} 计数。{rejoin}";
                 word = wire_name(word), leader, who = actors.with("now counts", "now count"),
-                list = list(&self.facts.lists.as_ref()?.after.active.ensemble)
+                list = list(&self.facts.lists.as_ref()?.after.active.ensemble),
+                rejoin = match &self.facts.reconfigured[..] {
+                    [] => Phrase::default(),
+                    all => phrase!(
+                        " {who} in a new role.", "{who} 的角色变了，所以重新连接。";
+                        who = SubjectNames::of(all, self.world).with("reconnects", "reconnect")
+                    ),
+                }
             ),
             MoveSubject::Activate { word, leader, next } => phrase!(
                 "{word} makes the new list active and names {next} as the next leader, so {who} {leader}.",
@@ -164,7 +171,18 @@ impl LineContext<'_> {
                 leader, writes = span((first, last)), it = them(Some((first, last)))
             ));
         }
-        let pending = facts.lists.as_ref()?.before.change()?;
+        let before = &facts.lists.as_ref()?.before;
+        if let (MoveSubject::Ack(leader), None) = (subject, facts.committed)
+            && !before.active.ensemble.is_voter(*leader)
+        {
+            return Some(phrase!(
+                "With an ACK, {who} {writes} as stored. But {leader} has named its successor, and \
+                 commits nothing more.",
+                "{who} 用 ACK 报告 {writes} 已保存。但 {leader} 已经指定了接任者，不再提交。";
+                who = self.senders.with("reports", "report"), leader, writes = span(facts.zxids?)
+            ));
+        }
+        let pending = before.change()?;
         let is_behind_change = |(_, last): &(Zxid, Zxid)| *last >= pending.version;
         Some(match subject {
             MoveSubject::Ack(leader) if facts.committed.is_none() => phrase!(

@@ -7,6 +7,7 @@ mod incidents;
 mod leaving;
 mod members;
 mod promises;
+mod sessions;
 mod storage;
 mod sync;
 
@@ -27,7 +28,7 @@ use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::{End, World};
 use zablab_store::base::{ClientId, Order};
-use zablab_store::model::{Quorum, Request, Zxid};
+use zablab_store::model::{ErrorCode, Quorum, Request, Zxid};
 use zablab_store::phrase::{Phrase, ToPhrase};
 
 /// The sentences for a move, and the incidents that they tell.
@@ -100,12 +101,19 @@ impl LineContext<'_> {
 
     fn proposals(&self, (first, last): (Zxid, Zxid)) -> Phrase {
         let zxid = Phrase::proposal(first);
-        match first == last {
-            true => {
-                phrase!("{zxid} ({what})", "{zxid}（{what}）"; zxid, what = self.facts.proposed)
+        match &self.facts.proposed {
+            Some(record) if first == last => {
+                let what = caption::transaction(&record.txn.body);
+                phrase!("{zxid} ({what})", "{zxid}（{what}）"; zxid, what)
             }
-            false => phrase!("{zxid} to {last}", "{zxid} 至 {last}"; zxid, last = z(last)),
+            _ => phrase!("{zxid} to {last}", "{zxid} 至 {last}"; zxid, last = z(last)),
         }
+    }
+
+    /// The error that the move's only proposal records.
+    fn refusal(&self) -> Option<ErrorCode> {
+        let writes = self.facts.writes().filter(|it| it.first == it.last);
+        writes.and(caption::refusal(&self.facts.proposed.as_ref()?.txn.body))
     }
 
     fn opens_session(&self) -> bool {
@@ -122,7 +130,7 @@ impl LineContext<'_> {
             MoveSubject::Request(_) if n == 1 => phrase!(
                 "{senders} sends {request} to {actors}, the server that it is connected to.",
                 "{senders}把 {request} 发给与它相连的 {actors}。";
-                senders, actors, request = caption::request(self.facts.request.as_deref()?)
+                senders, actors, request = caption::request_in_full(self.facts.request.as_deref()?)
             ),
             MoveSubject::Request(_) => phrase!(
                 "{senders} sends {n} requests to {actors}, without waiting for an answer in between.",
@@ -140,16 +148,7 @@ impl LineContext<'_> {
                     actors, event = caption::subject(event.kind.name(), Some(&event.path))
                 )
             }
-            MoveSubject::Connect if self.senders.is_plural => phrase!(
-                "{n} clients ask {actors} for their sessions, because every request needs one.",
-                "每个请求都需要会话，所以 {n} 个客户端向 {actors} 申请会话。";
-                n = self.facts.senders.len(), actors
-            ),
-            MoveSubject::Connect => phrase!(
-                "{senders} asks {actors} for its session, because every request needs one.",
-                "每个请求都需要会话，所以{senders}向 {actors} 申请会话。";
-                senders, actors
-            ),
+            MoveSubject::Connect => self.connect(),
             MoveSubject::Revalidate(leader) => phrase!(
                 "Only the leader knows whether a session is still alive, so {who} {leader} (REVALIDATE).",
                 "只有 Leader 知道会话是否还有效，所以 {who} 询问 {leader}（REVALIDATE）。";
@@ -232,6 +231,12 @@ impl LineContext<'_> {
                  that like an ACK.",
                 "fsync 把提案 {writes} 写进了 Leader 自己的磁盘，{actors} 把这也算作一个 ACK。";
                 writes = span((*first, *last)), actors
+            ),
+            (MoveSubject::Proposal(leader), _) if let Some(error) = self.refusal() => phrase!(
+                "{leader} refuses the write with {error}. A refusal is logged too, so it goes \
+                 to {actors} as the proposal {writes}.",
+                "{leader} 以 {error} 拒绝这次写入。拒绝也要记入日志，所以作为提案 {writes} 发给 {actors}。";
+                leader, error, actors, writes
             ),
             (MoveSubject::Proposal(leader), _) => phrase!(
                 "{leader} proposes {writes}. {who} {it} into the log, but only an fsync will put {it} on disk.",
@@ -380,6 +385,15 @@ impl LineContext<'_> {
                  epoch e{epoch} begins.",
                     "按分组和权重计算，拥有 {leader} 日志的服务器已够法定人数，epoch e{epoch} 开始。";
                     leader = actors.text, epoch
+                )
+            }
+            (MoveSubject::LearnerInfo(leader), _) if !self.facts.late_reports.is_empty() => {
+                phrase!(
+                    "{who} the last accepted epoch, as {leader} must not go lower. {leader} has its \
+                     quorum without {late}.",
+                    "{who} 报告自己最后接受的 epoch，因为 {leader} 不能使用更低的。不算 {late}，人数也已经够了。";
+                    who = senders.with("reports", "report"), leader,
+                    late = SubjectNames::of(&self.facts.late_reports, self.world).text
                 )
             }
             (MoveSubject::LearnerInfo(leader), _) => phrase!(
@@ -588,37 +602,6 @@ impl LineContext<'_> {
                 leader, writes, it
             ),
         })
-    }
-
-    fn folded_sessions(&self) -> Phrase {
-        let clients = SubjectNames::of(&self.facts.connected, self.world);
-        match self.facts.connected.len() {
-            0 if self.facts.writes().is_some() => phrase!(
-                "The beginning or end of a session is a write too, so it goes through the leader.",
-                "会话的建立和结束也是写入，所以要经过 Leader。"
-            ),
-            0 => phrase!(
-                "A client asks for its session, because every request needs one.",
-                "每个请求都需要会话，所以客户端先申请会话。"
-            ),
-            1 if let Some(End::Server(server)) = self.facts.host.filter(|_| self.is_by_phase()) => {
-                phrase!(
-                    "{client} connects to {server} and gets its session there.",
-                    "{client}连上 {server}，并在那里得到会话。";
-                    client = clients.text, server
-                )
-            }
-            1 => phrase!(
-                "{client} connects to a server and gets its session there.",
-                "{client}连上一台服务器，并在那里得到会话。";
-                client = clients.text
-            ),
-            n => phrase!(
-                "{n} clients connect to servers and get their sessions there.",
-                "{n} 个客户端连上服务器，并得到各自的会话。";
-                n
-            ),
-        }
     }
 
     fn folded_election(&self) -> Phrase {

@@ -3,7 +3,7 @@
 use crate::facts::incidents::LeadersCopy;
 use crate::telling::moves::facts::MoveFacts;
 use crate::telling::moves::subject::MoveSubject;
-use crate::words::caption::decision::truncation;
+use crate::words::caption::decision::{no_disk_log, truncation};
 use crate::words::caption::{Caption, z};
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::zab::sync_plan::{NoDiskLog, SyncMode, SyncReason};
@@ -20,7 +20,7 @@ pub(super) fn of(subject: &MoveSubject, facts: &MoveFacts) -> Option<Phrase> {
     let Decision::PlannedSync { peer, plan, .. } = decision else {
         return None;
     };
-    let (peer, last) = (z(*peer), z(plan.zxid));
+    let (own, peer, last) = (*peer, z(*peer), z(plan.zxid));
     let compared = phrase!(
         "{learner} is at {peer}, and {leader} at {last}.",
         "{learner} 停在 {peer}，{leader} 已到 {last}。";
@@ -56,8 +56,8 @@ pub(super) fn of(subject: &MoveSubject, facts: &MoveFacts) -> Option<Phrase> {
             ));
         }
         (_, SyncReason::Nothing) => phrase!(
-            "{leader} is at {last}, but {learner} has nothing to continue from",
-            "{leader} 已到 {last}，{learner} 却没有可接续的日志";
+            "{leader} is at {last}, but {learner} reports nothing to continue from",
+            "{leader} 已到 {last}，{learner} 却报告没有可接续的日志";
             leader, last, learner
         ),
         (_, SyncReason::OtherEpoch { entry }) => phrase!(
@@ -65,22 +65,19 @@ pub(super) fn of(subject: &MoveSubject, facts: &MoveFacts) -> Option<Phrase> {
             "{learner} 有 {peer}，{leader} 的日志在这里却是 {entry}。TRUNC 不能跨越 epoch";
             learner, peer, leader, entry = z(entry)
         ),
-        (
-            _,
-            SyncReason::TooOld {
-                disk: NoDiskLog::TooLong,
-                ..
-            },
-        ) => phrase!(
-            "{compared} The missing logs exceed a third of the snapshot",
-            "{compared}要补的日志超过快照大小的三分之一";
-            compared
-        ),
-        _ => phrase!(
-            "{compared} The log of {leader} cannot continue from {peer}",
-            "{compared}{leader} 的日志接不上 {peer}";
-            compared, leader, peer
-        ),
+        (_, SyncReason::TooOld { disk, .. }) => {
+            let why = match (disk, facts.leaders_copy) {
+                (NoDiskLog::BeginsLater, Some(LeadersCopy::Purged)) if !own.is_epoch_start() => {
+                    phrase!(
+                        "{leader} has purged its log of that time",
+                        "{leader} 已经清理了那时的日志"; leader
+                    )
+                }
+                _ => no_disk_log(*leader, own, disk),
+            };
+            phrase!("{compared} {why}", "{compared}{why}"; compared, why)
+        }
+        _ => return None,
     };
     Some(phrase!(
         "{why}, so {learner} gets a full copy (SNAP).",

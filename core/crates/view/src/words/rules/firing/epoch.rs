@@ -1,9 +1,9 @@
 //! The values with which the rules of discovery and synchronization fire.
 
-use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::sync_plan::{NoDiskLog, SyncReason};
 use zablab_sim::protocol::zab::{Packet, Peer, Phase};
+use zablab_sim::protocol::{Decision, Switch};
 use zablab_sim::world::{Cause, End, Payload, Step};
 use zablab_store::base::ServerId;
 use zablab_store::model::{Epoch, Zxid};
@@ -37,7 +37,11 @@ impl ComparedPromise {
         let is_refused = decisions(step).any(|it| matches!(it, Decision::FollowerAhead { .. }));
         let is_in_time = !leading.epoch_agreed
             || decisions(step).any(|it| matches!(it, Decision::EpochAgreed { .. }));
-        (is_refused || is_in_time && leading.epoch_acks.contains(&follower)).then_some(Self {
+        // A server that is in no member list is noted too, but no quorum counts it.
+        let is_counted = leading.epoch_acks.contains(&follower)
+            && (peer.membership().counts(follower)
+                || !peer.config().switches.on(Switch::ObserversDoNotCount));
+        (is_refused || is_in_time && is_counted).then_some(Self {
             follower,
             theirs: ((*current)?, *last_zxid),
             own: step.before.map(|it| (it.current, it.applied))?,
