@@ -231,7 +231,8 @@ decisions! { |decision, s, quorum, all|
         short: phrase!("{s} cuts its log back to {zxid}.", "{s} 把事务日志截断到 {zxid}。"; s, zxid = z(*to));
     NeedsSnap => Reason, Citation::OURS, role: true,
         short: phrase!(
-            "After the cut, {s} could not rebuild its tree from its files, so it asks for a full copy.",
+            "After the cut, {s} could not rebuild its tree from its files, so it asks for a \
+             full copy.",
             "截断后 {s} 无法用剩下的文件重建数据树，所以它请求全量同步。"; s
         );
     LoadedSnap { zxid } => Reason, Citation::of_phase("Learner.syncWithLeader", Synchronization), role: true,
@@ -349,7 +350,8 @@ decisions! { |decision, s, quorum, all|
         short: members::local_session(s, *session, *change);
     ExpiredSession { session } => Reason, Citation::code("SessionTrackerImpl.run"),
         short: phrase!(
-            "{s} ends session {session}. That is a write too.", "{s} 判定会话 {session} 过期，这也是一次写入。"; s, session
+            "{s} ends session {session}. That is a write too.",
+            "{s} 判定会话 {session} 过期，这也是一次写入。"; s, session
         ),
         long: phrase!(
             "{leader} ends the session of {client}. That is a write too.",
@@ -397,7 +399,10 @@ decisions! { |decision, s, quorum, all|
             }
         );
     FreshDisk { trusted: true } => Reason, Citation::code("FileTxnSnapLog.restore"), role: true,
-        short: phrase!("The disk of {s} is empty, so it starts as a new server.", "{s} 的磁盘为空，所以它作为新服务器启动。"; s);
+        short: phrase!(
+            "The disk of {s} is empty, so it starts as a new server.",
+            "{s} 的磁盘为空，所以它作为新服务器启动。"; s
+        );
     FreshDisk { .. } => Reason, Citation::code("FileTxnSnapLog.restore"), role: true,
         short: phrase!(
             "The disk of {s} is empty. It may follow, but its vote does not count.", "{s} 的磁盘为空。它可以跟随，但选票不计数。"; s
@@ -510,7 +515,8 @@ fn planned(s: ServerId, learner: ServerId, last: Zxid, plan: &SyncPlan) -> Phras
                 "{learner} 的日志在旧 epoch 走了另一条路，需要全量同步（SNAP）。"; learner
             ),
             SyncReason::Nothing => phrase!(
-                "{learner} reports nothing to continue from, so it gets a full copy (SNAP).", "{learner} 报告没有可接续的日志，需要全量同步（SNAP）。"; learner
+                "{learner} reports nothing to continue from, so it gets a full copy (SNAP).",
+                "{learner} 报告没有可接续的日志，需要全量同步（SNAP）。"; learner
             ),
             SyncReason::TooOld { disk, .. } => phrase!(
                 "{why}, so {learner} gets a full copy (SNAP).",

@@ -389,8 +389,8 @@ impl LineContext<'_> {
             }
             (MoveSubject::LearnerInfo(leader), _) if !self.facts.late_reports.is_empty() => {
                 phrase!(
-                    "{who} the last accepted epoch, as {leader} must not go lower. {leader} has its \
-                     quorum without {late}.",
+                    "{who} the last accepted epoch, as {leader} must not go lower. {leader} has \
+                     its quorum without {late}.",
                     "{who} 报告自己最后接受的 epoch，因为 {leader} 不能使用更低的。不算 {late}，人数也已经够了。";
                     who = senders.with("reports", "report"), leader,
                     late = SubjectNames::of(&self.facts.late_reports, self.world).text
