@@ -92,6 +92,14 @@ impl ProposalOrder {
         self.last = peers.map(|p| p.db().last_zxid).max().unwrap_or_default();
     }
 
+    /// The order of the history that ends at this transaction.
+    pub(crate) fn ending_at(&self, last: Zxid) -> Self {
+        Self {
+            last,
+            ..self.clone()
+        }
+    }
+
     /// The committed transactions, by zxid.
     pub fn committed(&self) -> BTreeMap<Zxid, &OrderedWrite> {
         let mut all = BTreeMap::new();

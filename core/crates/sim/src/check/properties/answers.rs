@@ -50,7 +50,24 @@ impl Monitor {
             return;
         }
         let order = ProposalOrder::of(self.ghost.committed.iter().map(|record| &**record));
-        for fault in Histories::told_in(world, Some(order)).judge_clients(world.clients()) {
+        let mut histories = Histories::told_in(world, Some(order));
+        let mut faults = histories.judge_clients(world.clients());
+        // If two leaders have committed side by side, the last commit need not be in the history
+        // that has prevailed. The write to name is one that this history lacks.
+        let is_missing = |it: &Contradiction| it.kind == ContradictionKind::Uncommitted;
+        if faults.iter().any(is_missing) {
+            let committed = self.ghost.committed.iter().map(|it| it.zxid());
+            let newest = committed
+                .filter(|it| !self.ghost.holders(*it).is_empty())
+                .max();
+            histories.order = (histories.order.zip(newest)).map(|(it, last)| it.ending_at(last));
+            let lost = histories
+                .judge_clients(world.clients())
+                .into_iter()
+                .find(is_missing);
+            faults.splice(..0, lost);
+        }
+        for fault in faults {
             if let Some(property) = property(fault.kind) {
                 let steps = self.confirmations(&fault);
                 let what = BreachDetail::Contradiction(Arc::new(fault));

@@ -4,6 +4,7 @@
 //! appear in the expected output of test scripts, and in the UI's list of invariants and its explanation of a violation.
 
 use crate::words::caption::z;
+use crate::words::names::listed;
 use zablab_sim::check::assumption::{BrokenAssumption, DamageKind};
 use zablab_sim::check::breach_detail::{BreachDetail, Difference};
 use zablab_sim::check::history::{Contradiction, ContradictionKind, OperationName};
@@ -466,6 +467,10 @@ fn contradiction(fault: &Contradiction) -> Phrase {
             "A client was notified although it had no such watch.",
             "客户端没有注册 Watcher，却收到了通知。"
         ),
+        (ContradictionKind::Uncommitted, _, Some(write)) => phrase!(
+            "The final history lacks {write}, although it was answered.",
+            "{write} 得到了响应，最终的历史里却没有它。"; write = asked(write)
+        ),
         (_, Some(first), Some(second)) => phrase!(
             "No single order of the writes explains the answers to both {first} and {second}.",
             "没有任何一种写入顺序能同时解释{first} 和{second} 得到的响应。";
@@ -573,7 +578,7 @@ fn who_holds(holders: &[ServerId], quorum: &Phrase) -> Phrase {
         some => phrase!(
             "of the voters only {some} have it, and the others are {quorum}",
             "只剩 {some} 存有该事务，缺少它的投票服务器已{quorum}";
-            quorum, some = Text::list(some)
+            quorum, some = listed(some.iter().map(ServerId::phrase).collect())
         ),
     }
 }
