@@ -21,11 +21,12 @@ pub(crate) fn invariants(context: &PageContext, invariants: &[InvariantView]) ->
     let (holds, said) = match first.len() {
         // While the reader is being asked a question, stay neutral: "Guarantees hold" could give away the answer.
         _ if context.asks => (None, context.lang.pick("Guarantees", "各项保证").to_owned()),
+        // "Why?" can ask about a broken guarantee that is not one of these six.
         0 => (
             Some(true),
             context
                 .lang
-                .pick("Guarantees hold", "各项保证成立")
+                .pick("Main guarantees hold", "主要保证成立")
                 .to_owned(),
         ),
         n => (Some(false), broken(context.lang, n)),
