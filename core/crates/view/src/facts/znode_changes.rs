@@ -9,6 +9,14 @@ pub enum ZnodeChange {
     Delete,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ZnodeKind {
+    Persistent,
+    Ephemeral,
+    Container,
+    Ttl,
+}
+
 pub(crate) fn changes(body: &TxnBody) -> Vec<(&str, ZnodeChange)> {
     let change = match body {
         TxnBody::Multi(parts) => return parts.iter().flat_map(changes).collect(),
@@ -24,11 +32,23 @@ pub(crate) fn changes(body: &TxnBody) -> Vec<(&str, ZnodeChange)> {
     body.paths().into_iter().map(|it| (it, change)).collect()
 }
 
-pub(crate) fn creates_ephemeral(body: &TxnBody, wanted: &str) -> bool {
+/// The kind of the znode `wanted`, if the transaction creates it.
+pub(crate) fn created_kind(body: &TxnBody, wanted: &str) -> Option<ZnodeKind> {
     match body {
-        TxnBody::Multi(parts) => parts.iter().any(|it| creates_ephemeral(it, wanted)),
-        _ => matches!(body, TxnBody::Create { path, ephemeral: true, .. } if path == wanted),
+        TxnBody::Multi(parts) => parts.iter().rev().find_map(|it| created_kind(it, wanted)),
+        _ if body.path() != Some(wanted) => None,
+        TxnBody::Create {
+            ephemeral: true, ..
+        } => Some(ZnodeKind::Ephemeral),
+        TxnBody::Create { .. } => Some(ZnodeKind::Persistent),
+        TxnBody::CreateContainer { .. } => Some(ZnodeKind::Container),
+        TxnBody::CreateTtl { .. } => Some(ZnodeKind::Ttl),
+        _ => None,
     }
+}
+
+pub(crate) fn creates_ephemeral(body: &TxnBody, wanted: &str) -> bool {
+    created_kind(body, wanted) == Some(ZnodeKind::Ephemeral)
 }
 
 pub(crate) fn parent(path: &str) -> &str {

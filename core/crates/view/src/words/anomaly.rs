@@ -6,6 +6,7 @@ use zablab_sim::world::World;
 use zablab_store::base::{ServerId, Text};
 use zablab_store::model::Zxid;
 use zablab_store::phrase::{Phrase, ToPhrase};
+use zablab_store::storage::backup::NotRestorable;
 
 use super::caption::{breach, halt_parts, stopped, z};
 use super::guarantee;
@@ -92,9 +93,13 @@ impl Defeat {
                 "A server with weight 0 cannot lead.",
                 "权重为 0 的服务器不能当选。"
             ),
+            DefeatReason::NoCandidate => phrase!(
+                "{loser} is no voter in its own member list, so it was no candidate.",
+                "{loser} 在自己的成员列表里不是投票服务器，所以没有参选。"; loser = self.loser
+            ),
             DefeatReason::Absent => phrase!(
-                "{loser} had a better vote than {winner}, but a quorum does not wait for every vote.",
-                "{loser} 的选票比 {winner} 的更优，但票数够了就能选出 Leader，不必等它。";
+                "{loser} would have beaten {winner}, but a quorum elects without waiting for it.",
+                "{loser} 本可以胜过 {winner}，但票数够了就能选出 Leader，不必等它。";
                 loser = self.loser, winner = self.winner
             ),
         }
@@ -141,13 +146,14 @@ impl Rivalry {
         let older = self.older.leader;
         match self.end {
             RivalryEnd::Timeout(limit) => phrase!(
-                "{older} gives up only when too few have answered it for syncLimit ({limit}).",
-                "{older} 要等 syncLimit（{limit}）内都联系不上足够的 Follower，才会退位。";
+                "{older} gives up once it counts too few followers, and a silent one counts for \
+                 syncLimit ({limit}).",
+                "{older} 清点出 Follower 不够时才会退位，而没有回应的 Follower 在 syncLimit（{limit}）内仍然算数。";
                 older, limit = exactly(limit)
             ),
             RivalryEnd::Thaw => phrase!(
-                "{older} is frozen, so it cannot notice that its followers have left.",
-                "{older} 被冻结，察觉不到 Follower 已经离开。"; older
+                "{older} is frozen, so it notices nothing and cannot step down.",
+                "{older} 被冻结，什么也察觉不到，也就不会退位。"; older
             ),
             RivalryEnd::Never => phrase!(
                 "By its own count {older} still has a quorum, so it does not give up.",
@@ -175,17 +181,20 @@ fn reach(zxid: Zxid) -> Phrase {
 impl BackupFailure {
     fn need(&self) -> Phrase {
         let (source, reach) = (self.source, reach(self.zxid));
+        let is_unfinished = matches!(&self.fault,
+            BackupFault::FailedTrial(NotRestorable::Incomplete { backup, .. })
+                if *backup == self.name);
         match self.trouble() {
             BackupTrouble::Stalled => phrase!(
                 "Each must copy the new writes from {source} to the backup storage.",
                 "每次备份都要把 {source} 上的新写入复制到备份存储。"; source
             ),
-            BackupTrouble::FailedTrial => phrase!(
-                "It should hold {reach}, in a snapshot and a log that must be intact.",
-                "这份备份本应{reach}，快照和日志都必须完好。"; reach
+            BackupTrouble::FailedTrial if !is_unfinished => phrase!(
+                "Its snapshot and its log must be complete and intact.",
+                "备份的快照和日志必须齐全、完好。"
             ),
             _ => phrase!(
-                "It needs an unbroken copy from {source}, and so far holds {reach}.",
+                "It needs a whole copy of the history of {source}, and so far holds {reach}.",
                 "备份需要 {source} 完整连续的日志，已复制的部分{reach}。"; source, reach
             ),
         }
@@ -209,7 +218,7 @@ impl BackupFailure {
         };
         match self.zxid > Zxid::ZERO {
             true => phrase!(
-                "{why}, so nothing after {zxid} is backed up.", "{why}，{zxid} 之后的写入都没有备份。";
+                "{why}, so these backups end at {zxid}.", "{why}，所以这些备份只到 {zxid} 为止。";
                 why, zxid = z(self.zxid)
             ),
             false => phrase!("{why}.", "{why}。"; why),

@@ -5,15 +5,18 @@ use std::collections::BTreeSet;
 use zablab_core::base::rng::{Dice, Subject};
 use zablab_core::base::{Duration, SessionId};
 use zablab_core::history::{Keep, Timeline};
-use zablab_core::model::TxnBody;
+use zablab_core::model::{ErrorCode, TxnBody};
 use zablab_core::protocol::{Decision, Effect};
+use zablab_core::tree::NodeOwner;
 use zablab_core::world::{Actor, Cause, ClientState, Command, End, Outcome, Step, World};
 use zablab_tests::{Extent, outages, sweep};
 use zablab_view::why::{
-    Explainer, Ground, Question, Refusal, SessionEnd, SessionEndCause, WatchGap,
+    ClientFact, Explainer, GapKind, Ground, Need, Question, Refusal, SessionEnd, SessionEndCause,
+    Survival, WatchGap, ZnodeKind,
 };
 use zablab_view::writes::{Notes, Writes};
 
+use super::why::played;
 use super::{Played, Verdict, assert_none, decisions, effects, ensure, seeds};
 
 pub(super) fn has_ended(run: &Played<'_>, step: &Step, end: &SessionEnd) -> Verdict {
@@ -206,4 +209,143 @@ fn every_session_that_ends_unasked_has_a_question(extent: Extent) {
         count > 10 && kinds.iter().all(|it| seen.contains(it)),
         "{count} {seen:?}"
     );
+}
+
+/// One watch of any kind, and then a few changes at and below its znode, without a fault.
+fn watch_script(seed: u64) -> Vec<String> {
+    let dice = &mut Dice::new(seed, Subject::Generator);
+    let mut lines = vec![
+        "until quiet; client r server=1; client w server=3; until quiet",
+        *dice.pick(&["w create /w; w create /w/a", "w create /w", "run 1ms"]),
+        "until quiet",
+        *dice.pick(&[
+            "r get /w watch",
+            "r ls /w watch",
+            "r exists /w watch",
+            "r watch /w",
+            "r watch /w recursive",
+            "r watch / recursive",
+        ]),
+    ];
+    for _ in 0..dice.between(1, 3) {
+        lines.push(match dice.chance(1, 4) {
+            true => "until quiet; r unwatch /w; until quiet",
+            false => "until quiet",
+        });
+        lines.push(*dice.pick(&[
+            "w create /w",
+            "w set /w; w set /w",
+            "w set /w/a",
+            "w create /w/a/x",
+            "w create /w/s acl=digest:x:y:cdrwa",
+            "w acl /w world:anyone:crdw",
+        ]));
+    }
+    let text = format!("ensemble seed={seed}; {}; run 1s", lines.join("; "));
+    text.split("; ").map(str::to_owned).collect()
+}
+
+/// Compares the reason for a missed notification with the client's own watches and events.
+fn is_missed(gap: &WatchGap, timeline: &Timeline) -> Verdict {
+    let (then, now) = (timeline.world_at(gap.commit), timeline.world());
+    let [before, after] = [&then, now].map(|it| &it.clients()[usize::from(gap.client.0)]);
+    let (is_waiting, heard) = (!before.watches.is_empty(), after.events.len());
+    let holds = match gap.kind {
+        GapKind::NeverSet(error) => error == ErrorCode::NoNode && !is_waiting && heard == 0,
+        GapKind::Removed => !is_waiting && heard == before.events.len(),
+        GapKind::Used => heard == 1 && gap.changes > 1,
+        GapKind::Withheld => is_waiting && heard < gap.changes,
+        GapKind::Below | GapKind::OnlyAcl | GapKind::ChildsData | GapKind::NewChild => {
+            let is_recursive = !before.watches.list().recursive.is_empty();
+            is_waiting
+                && heard == before.events.len()
+                && (!is_recursive || gap.kind == GapKind::OnlyAcl)
+        }
+        _ => false,
+    };
+    ensure!(holds, gap);
+    Ok(())
+}
+
+fn client_facts(timeline: &Timeline) -> Vec<ClientFact> {
+    let notes = Notes::of(timeline);
+    let writes = &Writes::at(timeline.world(), timeline.monitor(), &notes);
+    let all = Explainer { timeline, writes }.answers(0).into_iter();
+    let facts = all.filter_map(|it| match it.wait.need {
+        Need::Client(fact) => Some(*fact),
+        _ => None,
+    });
+    facts.collect()
+}
+
+#[test]
+fn a_watch_that_stays_silent_without_a_fault_has_its_true_reason() {
+    let (mut seen, mut faults) = (BTreeSet::new(), Vec::new());
+    for seed in seeds(150) {
+        let mut lines = watch_script(seed);
+        let timeline = &played(&mut lines);
+        for fact in client_facts(timeline) {
+            if let ClientFact::Watch(gap) = fact {
+                seen.insert(format!("{:?}", gap.kind));
+                let fault = is_missed(&gap, timeline).err();
+                faults.extend(fault.map(|why| format!("{why}\nscript: {}", lines.join("; "))));
+            }
+        }
+    }
+    assert_none(&faults);
+    for kind in [
+        "NeverSet(NoNode)",
+        "Removed",
+        "Used",
+        "Withheld",
+        "Below",
+        "OnlyAcl",
+    ] {
+        assert!(seen.contains(kind), "never checked: {kind}");
+    }
+}
+
+#[test]
+fn a_znode_that_is_in_the_way_has_the_kind_that_the_tree_gives_it() {
+    let restore = "restore b to=1,2,3; until leader";
+    let fates = [
+        "run 1ms".to_owned(),
+        "a close".to_owned(),
+        format!("a close; run 1s; {restore}"),
+    ];
+    for (flag, fate) in ["", "ephemeral", "container", "ttl=1m"]
+        .into_iter()
+        .flat_map(|flag| (0..fates.len()).map(move |fate| (flag, fate)))
+    {
+        let text = format!(
+            "until quiet; client a server=3; a create /x {flag}; until quiet; \
+             backup full from=3 as=b; until backup b whole; {}; until quiet; client c server=3; \
+             c create /x; until reply c",
+            fates[fate]
+        );
+        let timeline = &played(&mut text.split("; ").map(str::to_owned).collect());
+        let write = client_facts(timeline).into_iter().find_map(|it| match it {
+            ClientFact::Written(ErrorCode::NodeExists, write) => Some(write),
+            _ => None,
+        });
+        let Some(write) = write else {
+            assert_eq!((flag, fate), ("ephemeral", 1));
+            continue;
+        };
+        let mut peers = timeline.world().hosts().iter().flat_map(|it| &it.process);
+        let owner = peers.find_map(|it| Some(it.db().tree.node("/x")?.stat.owner()));
+        let kind = owner.map(|it| match it {
+            NodeOwner::Nobody => ZnodeKind::Persistent,
+            NodeOwner::Session(_) => ZnodeKind::Ephemeral,
+            NodeOwner::Container => ZnodeKind::Container,
+            NodeOwner::Ttl(_) => ZnodeKind::Ttl,
+        });
+        assert_eq!(write.kind, kind, "{text}");
+        let is_right = match write.survival {
+            Some(Survival::Outlived(_)) => fate == 1,
+            Some(Survival::Revived { is_restored, .. }) => is_restored && flag == "ephemeral",
+            None => fate == 0 || fate == 2 && flag != "ephemeral",
+        };
+        assert!(is_right, "{text}: {write:?}");
+    }
 }

@@ -5,16 +5,20 @@ use std::collections::BTreeMap;
 
 use zablab_core::base::{Duration, ServerId};
 use zablab_core::history::{Keep, Timeline};
+use zablab_core::protocol::zab::Packet;
 use zablab_core::protocol::zab::state::Role;
-use zablab_core::world::{Command, DiskFault, End, RequestOutcome, World};
+use zablab_core::protocol::{Effect, Protocol, Switch};
+use zablab_core::world::{
+    Cause, Command, DiskFault, End, Message, Outcome, Payload, RequestOutcome, World,
+};
 use zablab_tests::{Extent, outages, sweep};
 use zablab_view::why::{
-    Anomaly, Answer, Experiment, Explainer, Finding, Hindrance, Need, Obstacle, Purpose, Question,
-    Wait,
+    Anomaly, Answer, Exclusion, Experiment, Explainer, Finding, Hindrance, Need, Obstacle, Purpose,
+    Question, Remark, Wait,
 };
 use zablab_view::writes::{Notes, Writes};
 
-use super::{Verdict, anomalies, assert_none, ensure, improvised, log_of, seeds};
+use super::{Verdict, anomalies, assert_none, effects, ensure, improvised, log_of, seeds};
 
 /// An answer looks at earlier steps, so the run is kept whole.
 pub(super) fn played(lines: &mut Vec<String>) -> Timeline {
@@ -42,6 +46,90 @@ fn check_loss(answer: &Answer, timeline: &Timeline) -> Result<&'static str, Stri
         ensure!(!has_it || *obstacle == Obstacle::LeftOut, id, obstacle);
     }
     Ok("loss")
+}
+
+/// Checks who is said to count against the server's own member lists.
+fn check_count(answer: &Answer, world: &World) -> Verdict {
+    let (
+        Need::Quorum {
+            server, have, of, ..
+        },
+        None,
+    ) = (&answer.wait.need, answer.at)
+    else {
+        return Ok(());
+    };
+    let peer = world.host(*server).process.as_ref().ok_or("it is down")?;
+    let list = peer.membership().lists().find(|it| it.voters == of.voters);
+    let list = list.ok_or("it has no such list")?;
+    ensure!(have.iter().all(|it| list.is_voter(*it)), have);
+    let config = world.config();
+    if config.protocol == Protocol::Zab && config.switches.on(Switch::StrictQuorum) {
+        ensure!(of.needed.is_none_or(|it| it == list.majority_size()), of);
+    }
+    let said = Vec::from_iter(answer.remarks.iter().flat_map(|it| match it {
+        Remark::Uncounted { servers, .. } => servers.clone(),
+        _ => Vec::new(),
+    }));
+    for host in world.hosts().iter().filter(|it| it.is_up() && !it.paused) {
+        let truth = match list.is_voter(host.id) {
+            true => (list.weight(host.id) == 0).then_some(Exclusion::Weightless),
+            false if list.observers.contains(&host.id) => Some(Exclusion::Observer),
+            false => Some(Exclusion::Unlisted),
+        };
+        let told = said.iter().find(|it| it.0 == host.id).map(|it| it.1);
+        ensure!(told == truth, host.id, said);
+    }
+    Ok(())
+}
+
+/// Checks what is said to have become of a write against the steps up to `world`.
+fn check_fate(answer: &Answer, timeline: &Timeline, world: &World) -> Result<bool, String> {
+    let (Question::Unanswered(it, _), Some(remark)) =
+        (&answer.wait.question, answer.remarks.last())
+    else {
+        return Ok(false);
+    };
+    let asked = &world.clients()[usize::from(it.client.0)].history[it.entry as usize];
+    let (own, steps) = (
+        (asked.session, asked.cxid),
+        timeline.steps(0..world.steps()),
+    );
+    let proposed = steps.iter().flat_map(effects).find_map(|it| match it {
+        Effect::Propose(it) if it.txn.header.request() == own => Some(it.zxid()),
+        _ => None,
+    });
+    let is_request = |message: &Message| {
+        matches!(&message.payload, Payload::Peer(Packet::Request { caller, .. })
+            if (caller.session, caller.cxid) == own)
+    };
+    let mut outcomes = steps.iter().flat_map(|it| &it.outcomes);
+    let forwarded = outcomes.find_map(|it| match it {
+        Outcome::Sent(it) | Outcome::Lost(it) if is_request(it) => Some(it.to),
+        _ => None,
+    });
+    let has_reached_leader =
+        (steps.iter()).any(|step| matches!(&step.cause, Cause::Delivered(it) if is_request(it)));
+    match *remark {
+        Remark::NeverSent => {
+            ensure!(asked.server.is_none());
+        }
+        Remark::Proposed { zxid, .. } => {
+            ensure!(proposed == Some(zxid), proposed);
+        }
+        Remark::NeverProposed {
+            via,
+            to,
+            has_arrived,
+        } => {
+            ensure!(proposed.is_none() && via.or(Some(to)) == asked.server);
+            // A follower whose connection is closed forwards a write without any message.
+            ensure!(forwarded.is_none_or(|it| via.is_some() && it == End::Server(to)));
+            ensure!(via.is_none() || has_arrived == has_reached_leader);
+        }
+        _ => return Ok(false),
+    }
+    Ok(true)
 }
 
 fn answers(timeline: &Timeline, notes: &Notes, world: &World) -> Vec<Answer> {
@@ -251,7 +339,10 @@ fn repairing_what_an_answer_names_ends_the_wait(extent: Extent) {
                     }
                     (false, _) => is_so(wait, &world).map(|()| "state"),
                 };
-                match verdict {
+                let fate = check_count(&answer, &world)
+                    .and_then(|()| check_fate(&answer, timeline, &world));
+                *counts.entry("fate").or_default() += usize::from(fate == Ok(true));
+                match fate.and(verdict) {
                     Ok(kind) => *counts.entry(kind).or_default() += 1,
                     Err(why) => faults.push(format!(
                         "seed {seed}, t={at}: {why}\n{said:?}\nscript: {}",
@@ -264,7 +355,7 @@ fn repairing_what_an_answer_names_ends_the_wait(extent: Extent) {
     println!("{counts:?}");
     assert_none(&faults);
     assert!(
-        counts["repaired"] > 20 && counts["ends by itself"] > 20,
+        counts["repaired"] > 20 && counts["ends by itself"] > 20 && counts["fate"] > 20,
         "{counts:?}"
     );
 }

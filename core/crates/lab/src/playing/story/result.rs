@@ -33,7 +33,7 @@ pub(crate) fn consequence(player: &Player) -> Option<RunResult> {
 }
 
 /// In a sandbox, the actions before a fork are the reader's too.
-fn own_start(player: &Player) -> u64 {
+pub(super) fn own_start(player: &Player) -> u64 {
     match player.mode().is_sandbox() {
         true => 0,
         false => player.run.own_start(),

@@ -2,7 +2,7 @@
 
 use zablab_view::why::{Answer, Explainer, Finding};
 
-use super::result::start_of_pause;
+use super::result::{own_start, start_of_pause};
 pub(crate) use super::summary::with_wording;
 use crate::playing::player::Player;
 use crate::playing::why::{WhyAnswer, WhyView};
@@ -13,13 +13,15 @@ const RECENT_STEPS: u64 = 3_000;
 
 /// The questions about what waits now, and about what has happened after `since` steps.
 pub(super) fn answers_since(player: &Player, since: u64) -> Vec<Answer> {
-    explained(player, since, |explainer, since| explainer.answers(since))
+    explained(player, since, |explainer, since, _| {
+        explainer.answers(since)
+    })
 }
 
 fn explained(
     player: &Player,
     since: u64,
-    select: fn(Explainer<'_>, u64) -> Vec<Answer>,
+    select: fn(Explainer<'_>, u64, u64) -> Vec<Answer>,
 ) -> Vec<Answer> {
     let (branch, at) = (player.run.branch(), player.run.at());
     player.run.world().map_or_else(Vec::new, |world| {
@@ -27,7 +29,12 @@ fn explained(
             timeline: &branch.timeline,
             writes: &branch.writes(world),
         };
-        select(explainer, since.max(at.saturating_sub(RECENT_STEPS)))
+        let earliest = at.saturating_sub(RECENT_STEPS);
+        select(
+            explainer,
+            since.max(earliest),
+            earliest.max(own_start(player)),
+        )
     })
 }
 
@@ -56,7 +63,7 @@ pub(crate) fn view(player: &Player) -> WhyView {
     let answers = explained(
         player,
         last.map_or(0, |(step, _)| start_of_pause(run, step)),
-        |explainer, since| explainer.questions(since),
+        |explainer, since, earliest| explainer.questions_with_losses(since, earliest),
     );
     WhyView {
         answers: with_wording(player, |wording| {

@@ -241,6 +241,6 @@ fn a_split_and_a_write_on_each_side_share_a_result() {
             "partition 1,2,a 3,4,5,b; a create /x; b create /y"
         ),
         "Client b gets its OK, but client a does not. \
-         S1 was not serving, and S3, S4 and S5 were cut off from S1."
+         S1 was not serving at 2.444 s; S3, S4 and S5 were cut off from S1."
     );
 }

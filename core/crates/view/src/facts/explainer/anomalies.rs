@@ -33,10 +33,8 @@ impl Anomaly {
     }
 
     pub(super) fn answer(self, step: Option<u64>) -> Answer {
-        Answer {
-            wait: Wait::new(self.question(), Need::Anomaly(self.into()), Vec::new()),
-            steps: [None, step],
-        }
+        let wait = Wait::new(self.question(), Need::Anomaly(self.into()), Vec::new());
+        Answer::new(wait, [None, step])
     }
 }
 

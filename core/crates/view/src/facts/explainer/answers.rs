@@ -4,19 +4,19 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use zablab_sim::history::Timeline;
+use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::world::End::Server;
 use zablab_sim::world::{Client, End, Message, RecipeState, RequestOutcome, World};
-use zablab_store::base::{Instant, ServerId};
+use zablab_store::base::{ClientId, Instant, ServerId};
 use zablab_store::model::{ErrorCode, Request, TxnBody, Zxid};
 
 use super::{Explainer, Incidents, clients};
 use crate::facts::departures;
 use crate::facts::incidents::{AnswerFlaw, BadAnswer, Incident};
-use crate::facts::members::quorum;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::why::{
-    Answer, Asked, Author, ClientFact, Hindrance, LastWrite, Need, Obstacle, Question, Transit,
-    Wait, disputed_path, requests, servers,
+    Answer, Asked, Author, ClientFact, Electorate, Hindrance, LastWrite, Need, NewList, Obstacle,
+    Question, Transit, Wait, disputed_path, requests, servers,
 };
 use crate::facts::writes::WriteId;
 
@@ -60,6 +60,11 @@ impl Explainer<'_> {
         let Author::FirstAttempt(client, entry) = write.author else {
             return None;
         };
+        self.unanswered(client, entry)
+    }
+
+    /// Why an earlier request got no answer. Only the steps during which it waited are replayed.
+    pub(super) fn unanswered(self, client: ClientId, entry: u32) -> Option<Answer> {
         let first = self.writes.invocation(WriteId::request(client, entry))?;
         let RequestOutcome::Unknown { at } = first.outcome else {
             return None;
@@ -120,7 +125,7 @@ impl Explainer<'_> {
                     asked.clone(),
                     record.is_some_and(|it| self.writes.takes_effect(it)),
                 );
-                let mut all = wait.hindrances;
+                let (mut all, fate) = (wait.hindrances, self.fate_of(&asked, step));
                 let sent = self
                     .writes
                     .invocation(WriteId::request(bad.client, bad.entry))?;
@@ -129,10 +134,13 @@ impl Explainer<'_> {
                     all.retain(|it| lost.is_none() || it.obstacle != Obstacle::Disconnected);
                     all.splice(..0, lost);
                 }
-                self.answer(Wait::new(question, wait.need, all), world)
+                let mut answer = self.answer(Wait::new(question, wait.need, all), world);
+                answer.remarks.extend(fate);
+                answer
             }
         };
         answer.steps[0] = Some(decided);
+        answer.at = Some(timeline.index(decided)?.at);
         Some(answer)
     }
 
@@ -172,6 +180,43 @@ impl Explainer<'_> {
         answer
     }
 
+    /// The list that a reconfig has asked for, as the leader saw it in the step that refused it.
+    fn new_list(self, asked: &Asked) -> Option<(NewList, u64)> {
+        let Request::ChangeMembers(change) = &*asked.request else {
+            return None;
+        };
+        let id = WriteId::request(asked.client, asked.entry);
+        let step = self
+            .writes
+            .state(id, &mut LogIndex::default())
+            .proposed_in?
+            - 1;
+        let Server(leader) = self.timeline.index(step)?.actor.end()? else {
+            return None;
+        };
+        let world = &self.timeline.world_at(step);
+        let peer = world.host(leader).process.as_ref()?;
+        let RoleState::Leading(leading) = peer.part() else {
+            return None;
+        };
+        let list = change.applied_to(peer.ensemble())?;
+        let (mut present, mut observing) = (Vec::new(), Vec::new());
+        for &id in &list.voters {
+            match leading.learners.get(&id) {
+                _ if id == leader => present.push(id),
+                Some(it) if !it.participant => observing.push(id),
+                Some(it) if it.forwarding => present.push(id),
+                _ => {}
+            }
+        }
+        let new = NewList {
+            of: Electorate::of(&list, list.majority_size(), true, world),
+            present,
+            observing,
+        };
+        Some((new, step))
+    }
+
     /// What the record says about an error beyond its condition, and the step that shows it.
     fn cause_of_error(
         self,
@@ -180,9 +225,9 @@ impl Explainer<'_> {
         world: &World,
     ) -> Option<(ClientFact, Option<u64>)> {
         if asked.request.is_reconfig() {
-            let connected = servers::leader(world).map(|it| quorum::followers(world, it));
-            let connected = connected.into_iter().flatten().collect();
-            return Some((ClientFact::Reconfig(error, connected), None));
+            let lacks_quorum = error == ErrorCode::NewConfigNoQuorum;
+            let (list, step) = lacks_quorum.then(|| self.new_list(asked)).flatten().unzip();
+            return Some((ClientFact::Reconfig(error, list), step));
         }
         if let Some(write) = LastWrite::of(self.writes, asked.client, asked.entry) {
             let count = self.writes.commits().committed_in(write.zxid);

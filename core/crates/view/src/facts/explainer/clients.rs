@@ -15,7 +15,7 @@ const REFUSALS_MAX: usize = 3;
 
 pub(super) fn of_fact(question: Question, fact: ClientFact, steps: [Option<u64>; 2]) -> Answer {
     let wait = Wait::new(question, Need::Client(Box::new(fact)), Vec::new());
-    Answer { wait, steps }
+    Answer::new(wait, steps)
 }
 
 impl Explainer<'_> {
@@ -99,11 +99,16 @@ impl Explainer<'_> {
                     )
             })
         };
+        // A frozen client believes in its claim long after its session has ended.
+        let has_session = |other: &&Client| {
+            let end = SessionEnd::of(self.timeline, other.id, self.writes.world().steps() - 1);
+            !end.is_some_and(|it| self.is_final(&it))
+        };
         let clients = self.writes.world().clients().iter();
-        let mut others = clients.filter(|it| it.id != client.id && claim.kind != ClaimKind::Place);
+        let others = clients.filter(|it| it.id != client.id && claim.kind != ClaimKind::Place);
         let lost = LostClaim {
             client: client.id,
-            successor: others.find(holds).map(|it| it.id),
+            successor: others.filter(holds).find(has_session).map(|it| it.id),
             is_unaware: running.standing.state != RecipeState::Doubting
                 && Claim::of(running).as_ref() == Some(&claim),
             end: end.cloned(),
@@ -127,13 +132,16 @@ impl Explainer<'_> {
                 Incident::LateNotification(it) if it.client == client.id => {
                     late = Some((it.clone(), Some(*step)));
                 }
-                Incident::WatchesRenewed(id, _) => is_news |= *id == client.id,
+                Incident::WatchesRenewed(id, _, _) => is_news |= *id == client.id,
                 _ => {}
             }
         }
         // A recipe decides by itself which changes it still has to hear of.
         let is_wanted = |gap: &WatchGap| match client.recipe().map(|it| it.recipe) {
-            Some(Recipe::Config) => !matches!(gap.kind, GapKind::Used | GapKind::NewChild),
+            Some(Recipe::Config) => !matches!(
+                gap.kind,
+                GapKind::Used | GapKind::NewChild | GapKind::Below | GapKind::NeverSet(_)
+            ),
             recipe => recipe.is_none(),
         };
         let missed = WatchGap::missed(client, self.timeline, self.writes);

@@ -12,7 +12,9 @@ use zablab_store::model::Record;
 use super::{Explainer, Incidents};
 use crate::facts::incidents::Incident;
 use crate::facts::servers::log_index::LogIndex;
-use crate::facts::why::{Answer, Hindrance, Need, Obstacle, Question, Wait, actions, servers};
+use crate::facts::why::{
+    Answer, Hindrance, Need, Obstacle, Question, Remark, Wait, actions, servers,
+};
 use crate::facts::writes::{Gone, WriteOnServer, WriteState};
 
 /// How many steps a PROPOSAL is followed for.
@@ -44,12 +46,19 @@ impl Explainer<'_> {
         let (gone, record) = (write.fate.gone()?, write.record.as_ref()?);
         let proposed = write.proposed_in.unwrap_or(0);
         let decided = match gone {
-            Gone::Overruled { leader, epoch } => self
-                .writes
-                .established_in(leader, epoch)
-                .map(|it| it.max(proposed)),
+            Gone::Overruled { leader, epoch } => self.writes.established_in(leader, epoch),
             _ => None,
         };
+        let question = Question::Gone(Arc::clone(record));
+        let steps = [decided.map(|it| it - 1), proposed.checked_sub(1)];
+        // Who has got such a write makes no difference.
+        if decided.is_some_and(|it| it < proposed)
+            && let Some(Server(old)) = self.timeline.index(proposed - 1)?.actor.end()
+        {
+            let mut answer = Answer::new(Wait::new(question, Need::History(gone), vec![]), steps);
+            (answer.remarks).push(Remark::ProposedLate(old, record.zxid().epoch()));
+            return Some(answer);
+        }
         let world = decided.map_or_else(
             || self.writes.world().clone(),
             |it| self.timeline.world_at(it),
@@ -74,11 +83,8 @@ impl Explainer<'_> {
         if gone == Gone::Declared {
             hindrances.extend(self.backup_without(record, proposed));
         }
-        let question = Question::Gone(Arc::clone(record));
-        Some(Answer {
-            wait: Wait::new(question, Need::History(gone), hindrances),
-            steps: [decided.map(|it| it - 1), proposed.checked_sub(1)],
-        })
+        let wait = Wait::new(question, Need::History(gone), hindrances);
+        Some(Answer::new(wait, steps))
     }
 
     /// The first backup that was restored after `proposed` steps and ends before a record.

@@ -5,13 +5,14 @@ mod answers;
 mod clients;
 mod loss;
 mod offer;
+mod unanswered;
 mod victory;
 
 use zablab_sim::history::Timeline;
 use zablab_sim::world::{End, World};
 
 use super::incidents::{FactTracker, Incident};
-use super::why::{Answer, Need, Obstacle, Wait};
+use super::why::{Answer, Need, Obstacle, Wait, uncounted};
 use super::writes::Writes;
 
 /// How far back the last step of a server or client is looked for.
@@ -80,10 +81,15 @@ impl Explainer<'_> {
             _ if it.obstacle.is_fault() => None,
             _ => self.last_step(it.party, world),
         });
-        Answer {
-            steps: [subject.and_then(|it| self.last_step(it, world)), evidence],
-            wait,
-        }
+        let counter = match wait.need {
+            Need::Quorum { server, .. } => Some(server),
+            Need::Election => world.ensemble().voters.first().copied(),
+            _ => None,
+        };
+        let first = subject.and_then(|it| self.last_step(it, world));
+        let mut answer = Answer::new(wait, [first, evidence]);
+        (answer.remarks).extend(counter.and_then(|it| uncounted(world, it)));
+        answer
     }
 
     fn last_step(self, end: End, world: &World) -> Option<u64> {

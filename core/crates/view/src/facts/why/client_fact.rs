@@ -3,6 +3,7 @@
 use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::ErrorCode;
 
+use super::counting::Electorate;
 use super::last_write::LastWrite;
 use super::refusal::Refusal;
 use super::session_end::{Claim, SessionEnd};
@@ -16,10 +17,20 @@ pub enum ClientFact {
     Written(ErrorCode, LastWrite),
     /// No transaction of the run is about this missing znode.
     NeverCreated(String),
-    /// A reconfig was refused while these servers were with the leader.
-    Reconfig(ErrorCode, Vec<ServerId>),
+    /// The list is given if the reconfig was refused for its lack of a quorum.
+    Reconfig(ErrorCode, Option<NewList>),
     Refused(Refusal),
     Watch(WatchGap),
+}
+
+/// The member list that a reconfig has asked for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NewList {
+    pub of: Electorate,
+    /// Those of its voters that the leader could count.
+    pub present: Vec<ServerId>,
+    /// Those that were with the leader, but not as voters.
+    pub observing: Vec<ServerId>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

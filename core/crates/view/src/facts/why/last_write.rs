@@ -4,8 +4,9 @@ use zablab_sim::world::{Invocation, RequestOutcome};
 use zablab_store::base::ClientId;
 use zablab_store::model::{ErrorCode, Record, ReplyBody, Request, TxnBody, Zxid};
 
-use crate::facts::writes::{WriteId, Writes};
-use crate::facts::znode_changes::{ZnodeChange, changes, creates_ephemeral, parent};
+use crate::facts::servers::log_index::LogIndex;
+use crate::facts::writes::{Gone, WriteId, Writes};
+use crate::facts::znode_changes::{ZnodeChange, ZnodeKind, changes, created_kind, parent};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LastWrite {
@@ -13,7 +14,22 @@ pub struct LastWrite {
     pub change: ZnodeChange,
     pub zxid: Zxid,
     pub author: Author,
-    pub is_ephemeral: bool,
+    /// It is given if the error is that this znode is there.
+    pub kind: Option<ZnodeKind>,
+    pub survival: Option<Survival>,
+}
+
+/// Why a znode is still there, although a reader may think that it has gone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Survival {
+    /// The session that created it was closed by this write, but did not own it.
+    Outlived(Zxid),
+    /// This write had deleted it, but is no longer part of the history.
+    Revived {
+        zxid: Zxid,
+        was_session_end: bool,
+        is_restored: bool,
+    },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,7 +75,7 @@ impl LastWrite {
         };
         let (path, error) = (disputed_path(asked)?, reply.outcome());
         let newest = txn.unwrap_or(reply.zxid);
-        let mut deleted = Vec::new();
+        let (mut deleted, mut undone) = (Vec::new(), Vec::new());
         let earlier = writes.committed_after(Zxid::ZERO, writes.world().steps());
         for record in earlier.filter(|it| it.zxid() <= newest) {
             for (written, change) in changes(&record.txn.body).into_iter().rev() {
@@ -67,7 +83,11 @@ impl LastWrite {
                     NotEmpty => parent(written) == path && !deleted.contains(&written),
                     _ => written == path,
                 };
-                if !is_concerned || !writes.takes_effect(record) {
+                if !is_concerned {
+                    continue;
+                }
+                if !writes.takes_effect(record) {
+                    undone.extend((change == ZnodeChange::Delete).then_some((written, record)));
                     continue;
                 }
                 match (error, change) {
@@ -76,12 +96,20 @@ impl LastWrite {
                     (NodeExists | NotEmpty | NoChildrenForEphemerals, ZnodeChange::Create)
                     | (BadVersion, ZnodeChange::Create | ZnodeChange::Set)
                     | (NoNode, ZnodeChange::Delete) => {
+                        let kind = created_kind(&record.txn.body, written);
+                        let kind = kind.filter(|_| error != BadVersion);
+                        let deletion = undone.iter().find(|it| it.0 == written);
+                        let survival = kind.and_then(|_| match deletion {
+                            Some((_, deletion)) => Some(revival(writes, deletion)),
+                            None => end_of_session(writes, record, newest).map(Survival::Outlived),
+                        });
                         return Some(Self {
                             path: written.to_owned(),
                             change,
                             zxid: record.zxid(),
                             author: author(writes, record, client, asked)?,
-                            is_ephemeral: creates_ephemeral(&record.txn.body, written),
+                            kind,
+                            survival,
                         });
                     }
                     _ => return None,
@@ -90,6 +118,27 @@ impl LastWrite {
         }
         None
     }
+}
+
+fn revival(writes: &Writes<'_>, deletion: &Record) -> Survival {
+    let state = writes.state(writes.id_of(deletion), &mut LogIndex::default());
+    Survival::Revived {
+        zxid: deletion.zxid(),
+        was_session_end: matches!(deletion.txn.body, TxnBody::CloseSession { .. }),
+        is_restored: state.fate.gone() == Some(Gone::Declared),
+    }
+}
+
+/// The write up to `newest` that has closed the session in which `record` was written.
+fn end_of_session(writes: &Writes<'_>, record: &Record, newest: Zxid) -> Option<Zxid> {
+    let mut later = writes.committed_after(record.zxid(), writes.world().steps());
+    let close = later.find(|it| {
+        it.txn.header.session == record.txn.header.session
+            && matches!(it.txn.body, TxnBody::CloseSession { .. })
+            && it.zxid() <= newest
+            && writes.takes_effect(it)
+    });
+    Some(close?.zxid())
 }
 
 fn author(

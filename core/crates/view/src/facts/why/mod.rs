@@ -7,6 +7,7 @@
 pub(super) mod actions;
 pub(crate) mod anomalies;
 mod client_fact;
+mod counting;
 mod expiry;
 pub(super) mod hindrance;
 mod last_write;
@@ -21,25 +22,27 @@ use std::sync::Arc;
 
 use zablab_sim::check::Property;
 use zablab_sim::world::{End, World};
-use zablab_store::base::{ClientId, ServerId};
-use zablab_store::model::{ErrorCode, Record, Request, Zxid};
+use zablab_store::base::{ClientId, Instant, ServerId};
+use zablab_store::model::{Epoch, ErrorCode, Record, Request, Zxid};
 
 use super::votes::VoteComparison;
 use super::writes::{Gone, WriteId, Writes};
 
-pub use super::znode_changes::ZnodeChange;
+pub use super::znode_changes::{ZnodeChange, ZnodeKind};
 pub use anomalies::*;
-pub use client_fact::{ClientFact, LostClaim};
+pub use client_fact::{ClientFact, LostClaim, NewList};
+pub(crate) use counting::uncounted;
+pub use counting::{Electorate, Exclusion};
 pub use expiry::ExpiryReason;
 pub(crate) use expiry::is_behind;
 pub use hindrance::{Hindrance, Obstacle, Transit};
-pub use last_write::{Author, LastWrite};
+pub use last_write::{Author, LastWrite, Survival};
 pub(crate) use last_write::{disputed_path, is_retried};
 pub use refusal::{Ground, Refusal};
 pub(crate) use session_end::ends_session;
 pub use session_end::{Claim, ClaimKind, SessionEnd, SessionEndCause};
-pub(crate) use watches::renews_watches;
 pub use watches::{GapKind, WatchGap};
+pub(crate) use watches::{PROMPT_WITHIN, connection, renews_watches, reports};
 
 /// A request in the history of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -102,12 +105,11 @@ pub enum Purpose {
 /// What the protocol's rule asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Need {
-    /// `needed` is `None` if groups, weights or two member lists decide.
     Quorum {
         server: ServerId,
         purpose: Purpose,
         have: Vec<ServerId>,
-        needed: Option<usize>,
+        of: Electorate,
     },
     Client(Box<ClientFact>),
     /// Enough voters must be in an election.
@@ -117,6 +119,7 @@ pub enum Need {
         server: ServerId,
         leader: ServerId,
         heard: Vec<ServerId>,
+        of: Electorate,
     },
     CatchUp {
         server: ServerId,
@@ -159,6 +162,44 @@ pub struct Answer {
     pub wait: Wait,
     /// The steps that show the need and the first hindrance, where the run has such steps.
     pub steps: [Option<u64>; 2],
+    /// The time that the hindrances describe, if a request has ended since.
+    pub at: Option<Instant>,
+    pub remarks: Vec<Remark>,
+}
+
+/// What a reader may have in mind, although it is neither the need nor a hindrance.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Remark {
+    /// These servers run, but the member lists of `counter` give them no say.
+    Uncounted {
+        counter: ServerId,
+        servers: Vec<(ServerId, Exclusion)>,
+    },
+    /// This server has proposed a lost write only when a newer epoch had begun.
+    ProposedLate(ServerId, Epoch),
+    /// The rest say what has become of a write that got no answer.
+    NeverSent,
+    /// `via` is the server that has forwarded it to `to`.
+    NeverProposed {
+        via: Option<ServerId>,
+        to: ServerId,
+        has_arrived: bool,
+    },
+    Proposed {
+        zxid: Zxid,
+        is_gone: bool,
+    },
+}
+
+impl Answer {
+    pub(super) const fn new(wait: Wait, steps: [Option<u64>; 2]) -> Self {
+        Self {
+            wait,
+            steps,
+            at: None,
+            remarks: Vec::new(),
+        }
+    }
 }
 
 impl Wait {

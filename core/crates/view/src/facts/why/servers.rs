@@ -10,7 +10,7 @@ use zablab_store::base::ServerId;
 use zablab_store::model::Zxid;
 
 use super::hindrance::{blocked, disk_work, slow_link, stopped, under_way};
-use super::{Hindrance, Need, Obstacle, Purpose, Question, Wait};
+use super::{Electorate, Hindrance, Need, Obstacle, Purpose, Question, Wait};
 use crate::facts::members::{machines, quorum};
 use crate::facts::service::{self, Service, leads, runs};
 
@@ -67,6 +67,7 @@ fn for_leader(world: &World) -> Wait {
             let (id, vote) = (it.id(), it.initial_vote());
             (
                 Service::is_within_reach(world, id),
+                it.ensemble().weight(id) > 0,
                 it.role() == Role::Leading,
                 it.election().is_some(),
                 service::reached(world, id).count(),
@@ -101,18 +102,24 @@ pub(crate) fn quorum_of(
     mut have: Vec<ServerId>,
 ) -> Need {
     let lists = peer.membership();
-    have.retain(|it| lists.counts(*it));
-    let count = match purpose {
-        Purpose::Acks(_) | Purpose::Followers => quorum::disks_needed_in(world, peer.ensemble()),
-        _ => quorum::votes_needed_in(world, peer.ensemble()),
+    let needed = match purpose {
+        Purpose::Acks(_) | Purpose::Followers => quorum::disks_needed_in,
+        _ => quorum::votes_needed_in,
     };
-    let needed = (!quorum::goes_by_weight(world) && lists.change().is_none()).then_some(count);
+    let of = Electorate::lacking(lists, &have, needed, world);
+    have.retain(|it| of.voters.contains(it));
     Need::Quorum {
         server: peer.id(),
         purpose,
         have,
-        needed,
+        of,
     }
+}
+
+/// No quorum waits for a voter of weight 0.
+fn weighty_voters(peer: &Peer) -> impl Iterator<Item = ServerId> {
+    let lists = peer.membership();
+    (lists.voters()).filter(|id| lists.lists().any(|it| it.weight(*id) > 0))
 }
 
 fn for_votes(world: &World, peer: &Peer) -> (Need, Vec<Hindrance>) {
@@ -122,7 +129,7 @@ fn for_votes(world: &World, peer: &Peer) -> (Need, Vec<Hindrance>) {
     let have = Vec::from_iter(same.map(|(id, _)| *id));
     let is_decided = election.is_some_and(|it| it.finalizing);
     let mut all = Vec::from_iter(is_decided.then(|| Obstacle::FinalWait.at(own)));
-    for id in peer.membership().voters() {
+    for id in weighty_voters(peer) {
         all.extend(of_voter(world, id, own, !is_decided && !have.contains(&id)));
     }
     let need = election.map_or(Need::Election, |_| {
@@ -152,7 +159,7 @@ fn for_followers(world: &World, peer: &Peer, leading: &Leading) -> (Need, Vec<Hi
         ),
     };
     let mut all = Vec::from_iter(disk_work(world, own).filter(|_| purpose != Purpose::Followers));
-    for id in peer.membership().voters() {
+    for id in weighty_voters(peer) {
         all.extend(of_voter(world, id, own, id != own && !have.contains(&id)));
     }
     (quorum_of(world, peer, purpose, have), all)
@@ -270,13 +277,14 @@ fn to_serve(world: &World, server: ServerId) -> Wait {
         blocked(world, Server(leader), own),
     ]
     .concat();
-    // To find the leader, a server has to hear of it from a quorum of the others.
+    // To find the leader, a server has to hear of it from a quorum of its own member list.
     let supporters = quorum::followers(world, leader)
         .into_iter()
         .filter(|it| *it != server);
     let (far, near): (Vec<_>, Vec<_>) =
         supporters.partition(|it| *it != leader && world.is_cut(own, Server(*it)));
-    if !service::commits_with(world, leader, &near) {
+    let has_enough_near = service::commits_with(world, server, &near);
+    if !has_enough_near {
         all.extend(
             far.into_iter()
                 .flat_map(|it| blocked(world, Server(it), own)),
@@ -298,13 +306,16 @@ fn to_serve(world: &World, server: ServerId) -> Wait {
         .iter()
         .filter(|(_, it)| it.vote.leader == leader);
     let heard = Vec::from_iter(settled.map(|(id, _)| *id));
-    let is_quorum = service::commits_with(world, leader, &[&heard[..], &[leader]].concat());
+    let others = heard.iter().copied().filter(|it| *it != leader);
+    let is_quorum = service::commits_with(world, server, &Vec::from_iter(others.chain([leader])));
     for id in peer
         .membership()
         .voters()
         .filter(|it| *it != server && (*it == leader || !is_quorum))
     {
         match blocked(world, Server(id), own) {
+            // If the voters in reach can confirm the leader, repairing another would not help.
+            faults if !faults.is_empty() && has_enough_near => {}
             faults if !faults.is_empty() => all.extend(faults),
             _ if heard.contains(&id) && !is_quorum => {}
             _ => all.extend(votes_between(world, (id, server), (server, true))),
@@ -315,6 +326,7 @@ fn to_serve(world: &World, server: ServerId) -> Wait {
         Need::Confirmation {
             server,
             leader,
+            of: Electorate::lacking(peer.membership(), &heard, quorum::votes_needed_in, world),
             heard,
         },
         all,

@@ -6,13 +6,12 @@ use std::sync::Arc;
 
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::decision::LocalSessionChange;
-use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::{Decision, ServerPacket};
 use zablab_sim::world::{
     Actor, Cause, Client, ClientState, Command, Outcome, Payload, Recipe, RecipeState, Running,
     Step, World,
 };
-use zablab_store::base::{ClientId, Duration, ServerId, SessionId};
+use zablab_store::base::{ClientId, Duration, Instant, ServerId, SessionId};
 use zablab_store::model::{Record, Request, TxnBody};
 
 use super::expiry::ExpiryReason;
@@ -36,6 +35,8 @@ pub struct SessionEnd {
 pub enum SessionEndCause {
     Silence {
         server: ServerId,
+        /// When the server last had word of the session, or else began to watch it.
+        since: Instant,
         /// Whether the timeout was counted from the moment at which this server began to lead.
         is_restarted: bool,
         reason: ExpiryReason,
@@ -185,11 +186,15 @@ impl SessionEnd {
         let how = match step.actor {
             Actor::Server(server) if expires(&step, session) => match step.cause {
                 Cause::Command(_) => SessionEndCause::Ordered,
-                _ => SessionEndCause::Silence {
-                    server,
-                    is_restarted: is_inherited(world, server, session),
-                    reason: ExpiryReason::of_timeout(client, world),
-                },
+                _ => {
+                    let tracked = world.host(server).process.as_ref()?.tracked(session)?;
+                    SessionEndCause::Silence {
+                        server,
+                        since: tracked.since,
+                        is_restarted: tracked.is_restarted,
+                        reason: ExpiryReason::of_timeout(client, world),
+                    }
+                }
             },
             _ if gives_up(&step, id) => {
                 SessionEndCause::GaveUp(ExpiryReason::of_timeout(client, world))
@@ -229,14 +234,6 @@ fn first_step_to(timeline: &Timeline, steps: u64, holds: &dyn Fn(&World) -> bool
         }
     }
     low
-}
-
-/// A leader knows no server for a session whose client has not come back since the election.
-fn is_inherited(world: &World, server: ServerId, session: SessionId) -> bool {
-    world.host(server).process.iter().any(|peer| {
-        matches!(peer.part(), RoleState::Leading(leading)
-            if leading.sessions.get(&session).is_some_and(|it| it.owner.is_none()))
-    })
 }
 
 /// They are read from the commits, because no server may be running.

@@ -3,18 +3,20 @@
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::{ClientPacket, Effect, ServerPacket};
 use zablab_sim::world::{
-    Actor, Cause, Client, ClientState, End, Invocation, Outcome, Payload, RequestOutcome, Step,
-    World,
+    Actor, Cause, Client, ClientState, End, Invocation, Outcome, Payload, ReceivedEvent,
+    RequestOutcome, Step, World,
 };
 use zablab_store::base::{ClientId, ConnId, Duration, Instant, ServerId};
 use zablab_store::model::watch::WatchMode;
-use zablab_store::model::{ErrorCode, EventKind, Request, WatchEvent, Zxid};
+use zablab_store::model::{ErrorCode, EventKind, Request, TxnBody, WatchEvent, Zxid};
+use zablab_store::tree::auth::may_read;
 
+use crate::facts::watching::sets_watch;
 use crate::facts::writes::Writes;
 use crate::facts::znode_changes::{ZnodeChange, changes, parent};
 
 /// A notification within this time of the commit is prompt, even between distant sites.
-const PROMPT_WITHIN: Duration = Duration::from_ms(200);
+pub(crate) const PROMPT_WITHIN: Duration = Duration::from_ms(200);
 /// How many of a client's newest watches are checked, so that a long run costs no more.
 const CHECKED_WATCHES: usize = 8;
 
@@ -27,6 +29,8 @@ pub struct WatchGap {
     pub zxid: Zxid,
     /// The step that committed that change.
     pub commit: u64,
+    /// The oldest change that was not reported in time. Replays look for its notification.
+    pub due: Zxid,
     pub changes: usize,
     /// The time since that commit.
     pub delay: Duration,
@@ -49,6 +53,16 @@ pub enum GapKind {
     Undone,
     /// A persistent watch has had fewer notifications than changes.
     Skipped,
+    /// The request for the watch has ended with this error.
+    NeverSet(ErrorCode),
+    /// The client had removed the watch.
+    Removed,
+    /// The client may not read the znode that has changed.
+    Withheld,
+    /// No watch covers a change of the ACL.
+    OnlyAcl,
+    /// Only a recursive watch covers this change below the znode.
+    Below,
     /// A watch on children does not cover this change of data.
     ChildsData,
     /// A watch on data does not cover this creation or deletion of a child.
@@ -70,16 +84,18 @@ enum Scope {
     Recursive,
 }
 
-/// A watch as the reply to its request has confirmed it.
+/// A watch that a client has asked for.
 struct Watch<'a> {
     path: &'a str,
     scope: Scope,
     seen: Zxid,
     at: Instant,
+    /// The error for which the watch was not set.
+    error: Option<ErrorCode>,
 }
 
-#[derive(Clone, Copy)]
 struct Commit {
+    path: String,
     zxid: Zxid,
     change: ZnodeChange,
     step: u64,
@@ -88,17 +104,21 @@ struct Commit {
 
 impl<'a> Watch<'a> {
     fn of(asked: &'a Invocation) -> Option<Self> {
-        let RequestOutcome::Told { reply, at, .. } = &asked.outcome else {
-            return None;
+        let (outcome, seen, at) = match &asked.outcome {
+            RequestOutcome::Told { reply, at, .. } => (reply.outcome(), reply.zxid, *at),
+            RequestOutcome::Unknown { at } => (ErrorCode::ConnectionLoss, Zxid::ZERO, *at),
+            _ => return None,
         };
-        let scope = match (&*asked.request, reply.outcome()) {
-            (Request::Exists { watch: true, .. }, ErrorCode::NoNode) => Scope::Absence,
-            (_, error) if error != ErrorCode::Ok => return None,
-            (Request::Exists { watch: true, .. } | Request::GetData { watch: true, .. }, _) => {
+        let is_missing = outcome == ErrorCode::NoNode;
+        let scope = match *asked.request {
+            Request::Exists { watch: true, .. } if is_missing => Scope::Absence,
+            Request::Exists { watch: true, .. } | Request::GetData { watch: true, .. } => {
                 Scope::Data
             }
-            (Request::GetChildren { watch: true, .. }, _) => Scope::Children,
-            (Request::AddWatch { mode, .. }, _) => match mode {
+            // Its client expects to hear of the znode's creation too.
+            Request::GetChildren { watch: true, .. } if is_missing => Scope::Persistent,
+            Request::GetChildren { watch: true, .. } => Scope::Children,
+            Request::AddWatch { mode, .. } => match mode {
                 WatchMode::Persistent => Scope::Persistent,
                 WatchMode::Recursive => Scope::Recursive,
             },
@@ -107,8 +127,9 @@ impl<'a> Watch<'a> {
         Some(Self {
             path: asked.request.path()?,
             scope,
-            seen: reply.zxid,
-            at: *at,
+            seen,
+            at,
+            error: (!sets_watch(&asked.request, outcome)?).then_some(outcome),
         })
     }
 
@@ -160,6 +181,7 @@ impl<'a> Watch<'a> {
                     && let Some(brief) = timeline.index(count - 1)
                 {
                     all.push(Commit {
+                        path: path.to_owned(),
                         zxid: record.zxid(),
                         change,
                         step: count - 1,
@@ -174,18 +196,36 @@ impl<'a> Watch<'a> {
         all
     }
 
-    /// The newest change that a reader may have expected a waiting watch to report.
-    fn uncovered(&self, writes: &Writes<'_>) -> Option<(Zxid, GapKind)> {
-        let mut records = writes.committed_after(self.seen, writes.world().steps());
+    /// The newest change after `seen` that a reader may have expected a waiting watch to report.
+    fn uncovered(&self, seen: Zxid, writes: &Writes<'_>) -> Option<(Zxid, GapKind)> {
+        let records = writes.committed_after(seen, writes.world().steps());
+        let mut records = records.filter(|it| writes.takes_effect(it));
         records.find_map(|record| {
-            let mut all = changes(&record.txn.body).into_iter();
-            let kind = all.find_map(|(path, change)| match (self.scope, change) {
-                _ if parent(path) != self.path => None,
-                (Scope::Children, ZnodeChange::Set) => Some(GapKind::ChildsData),
-                (Scope::Data, ZnodeChange::Create | ZnodeChange::Delete) => Some(GapKind::NewChild),
-                _ => None,
+            let body = &record.txn.body;
+            let kind = changes(body).into_iter().find_map(|(path, change)| {
+                let is_child = path != self.path && parent(path) == self.path;
+                match (self.scope, change) {
+                    (Scope::Children, ZnodeChange::Set) if is_child || path == self.path => {
+                        Some(GapKind::ChildsData)
+                    }
+                    (Scope::Data, ZnodeChange::Create | ZnodeChange::Delete) if is_child => {
+                        Some(GapKind::NewChild)
+                    }
+                    // Every write is below the root.
+                    _ => (path.strip_prefix(self.path)?.starts_with('/')).then_some(GapKind::Below),
+                }
             });
-            Some(record.zxid()).zip(kind)
+            let is_of_acl = matches!(body, TxnBody::SetAcl { path, .. } if path == self.path);
+            Some(record.zxid()).zip(kind.or(is_of_acl.then_some(GapKind::OnlyAcl)))
+        })
+    }
+
+    /// Whether the client has removed a watch of this path since, and before `until`.
+    fn is_removed(&self, client: &Client, until: Instant) -> bool {
+        client.history.iter().any(|it| {
+            matches!(&*it.request, Request::RemoveWatches { path, .. } if path == self.path)
+                && matches!(&it.outcome, RequestOutcome::Told { reply, at, .. }
+                    if reply.outcome() == ErrorCode::Ok && (self.at..until).contains(at))
         })
     }
 
@@ -201,14 +241,56 @@ impl<'a> Watch<'a> {
         paths.iter().any(|it| it == self.path)
     }
 
+    /// `commits` must not be empty.
+    fn first_unreported(&self, client: &Client, commits: &[Commit]) -> Zxid {
+        let is_unreported = |commit: &&Commit| {
+            !client.events.iter().any(|it| {
+                self.covers(&it.event.path, it.event.kind) && reports(it, commit.zxid, commit.at)
+            })
+        };
+        let first = commits.iter().rfind(is_unreported);
+        first.unwrap_or(&commits[0]).zxid
+    }
+
+    /// Whether an earlier one of `commits` has fired the watch, so that the newest found none. The
+    /// client has set its next watch at `until`.
+    fn was_used(&self, client: &Client, commits: &[Commit], until: Instant) -> bool {
+        let [newest, .., first] = commits else {
+            return false;
+        };
+        let events = client.events.iter().rev().take_while(|it| it.at >= self.at);
+        let mut own =
+            events.filter(|it| it.at <= until && self.covers(&it.event.path, it.event.kind));
+        // A late notification has an answer of its own, which counts the changes.
+        let is_prompt = |at| at < newest.at || at <= first.at + PROMPT_WITHIN;
+        self.is_one_shot()
+            && self.error.is_none()
+            && first.zxid < newest.zxid
+            && own.next().is_some_and(|it| is_prompt(it.at))
+            // A second notification is that of another watch, which has reported a later change.
+            && own.next().is_none()
+    }
+
     /// Why the client has not heard of all of `commits`, if that is so.
     fn shortfall(&self, client: &Client, commits: &[Commit], world: &World) -> Option<GapKind> {
         let newest = commits.first()?;
         let events = client.events.iter().rev().take_while(|it| it.at >= self.at);
         let mut events = events.filter(|it| self.covers(&it.event.path, it.event.kind));
+        if let Some(error) = self.error {
+            // Another watch of the client may have done the job, or be about to.
+            let is_covered = |it: Watch<'_>| {
+                it.error.is_none() && it.covers(self.path, EventKind::Deleted) && it.is_set(client)
+            };
+            let is_untold = events.next().is_none() && !Watch::all(client).any(is_covered);
+            return (is_untold && self.at < newest.at).then_some(GapKind::NeverSet(error));
+        }
         if !self.is_set(client) {
-            let is_used = self.is_one_shot() && commits.len() > 1 && events.next()?.at < newest.at;
-            return is_used.then_some(GapKind::Used);
+            if events.next().is_none() || !self.is_one_shot() {
+                return (self.is_removed(client, newest.at)).then_some(GapKind::Removed);
+            }
+            return self
+                .was_used(client, commits, world.now())
+                .then_some(GapKind::Used);
         }
         let is_due = |it: &&Commit| it.at + PROMPT_WITHIN < world.now();
         let told = if self.is_one_shot() {
@@ -240,9 +322,22 @@ impl<'a> Watch<'a> {
             _ if is_coming || !has_applied => GapKind::NotArrived(server),
             Scope::Absence if newest.change == ZnodeChange::Delete => GapKind::Undone,
             Scope::Persistent | Scope::Recursive => GapKind::Skipped,
+            _ if is_guarded(commits, server, world) => GapKind::Withheld,
             _ => GapKind::NotArrived(server),
         })
     }
+}
+
+/// Whether one of the changed znodes has an ACL that does not let everyone read it.
+fn is_guarded(commits: &[Commit], server: ServerId, world: &World) -> bool {
+    let tree = world.host(server).process.as_ref().map(|it| &it.db().tree);
+    let acl_of = |it: &Commit| tree?.acl_of(tree?.node(&it.path)?);
+    (commits.iter().filter_map(acl_of)).any(|acl| !may_read(acl, &[]))
+}
+
+/// Whether a notification can stand for a change. One that follows a reconnect has no zxid.
+pub(crate) fn reports(event: &ReceivedEvent, zxid: Zxid, committed: Instant) -> bool {
+    event.at >= committed && event.event.zxid.is_none_or(|it| it == zxid)
 }
 
 /// The client that sets its watches again in this step, and the server that takes them.
@@ -264,7 +359,7 @@ pub(crate) fn renews_watches(step: &Step) -> Option<(ClientId, ServerId)> {
     }
 }
 
-fn connection(world: &World, client: ClientId) -> Option<ConnId> {
+pub(crate) fn connection(world: &World, client: ClientId) -> Option<ConnId> {
     let server = world.clients().get(usize::from(client.0))?.server?;
     let mut all = world.host(server).process.as_ref()?.service().connections();
     Some(all.find(|(id, _)| *id == client)?.1.conn)
@@ -292,7 +387,8 @@ impl WatchGap {
             let mut since = earlier.take_while(|it| it.at >= watch.at);
             watch.is_one_shot() && since.any(|it| watch.covers(&it.event.path, it.event.kind))
         };
-        let watch = Watch::all(client).find(|it| it.covers(path, *kind) && !has_fired(it))?;
+        let mut set = Watch::all(client).filter(|it| it.error.is_none());
+        let watch = set.find(|it| it.covers(path, *kind) && !has_fired(it))?;
         let (sent, most) = (
             message.step.0,
             if watch.is_one_shot() { usize::MAX } else { 1 },
@@ -315,6 +411,7 @@ impl WatchGap {
             path: path.to_string(),
             zxid: first.zxid,
             commit: first.step,
+            due: first.zxid,
             changes: commits.len(),
             delay,
             kind,
@@ -326,50 +423,66 @@ impl WatchGap {
         let (world, mut all) = (writes.world(), Vec::new());
         let mut newer: Vec<Watch<'_>> = Vec::new();
         for watch in Watch::all(client).take(CHECKED_WATCHES) {
-            // A client that watches a znode again has read what it may have missed.
-            let is_replaced = newer.iter().any(|it| {
+            let next = newer.iter().rfind(|it| {
                 it.path == watch.path
                     && (it.scope == Scope::Children) == (watch.scope == Scope::Children)
             });
-            let commits = match is_replaced {
-                true => continue,
-                false => watch.commits(timeline, writes, world.steps(), usize::MAX),
+            let mut commits = watch.commits(timeline, writes, world.steps(), usize::MAX);
+            commits.retain(|it| next.is_none_or(|next| it.zxid <= next.seen));
+            let has_reconnected = || {
+                let then = timeline.world_at(timeline.briefs().first_at(watch.at));
+                connection(&then, client.id) != connection(world, client.id)
             };
-            // On a connection that has lasted, it is an ACL that has withheld the notification.
-            let is_true = |kind: &GapKind| {
-                !matches!(kind, GapKind::Skipped | GapKind::Undone) || {
-                    let then = timeline.world_at(timeline.briefs().first_at(watch.at));
-                    connection(&then, client.id) != connection(world, client.id)
+            // A client that watches a znode again can have missed only what came in between.
+            let kind = match next {
+                Some(next) => watch
+                    .was_used(client, &commits, next.at)
+                    .then_some(GapKind::Used),
+                None => watch.shortfall(client, &commits, world),
+            };
+            let kind = match kind {
+                Some(GapKind::Skipped | GapKind::Undone) if !has_reconnected() => (client.server)
+                    .filter(|it| is_guarded(&commits, *it, world))
+                    .map(|_| GapKind::Withheld),
+                Some(GapKind::Withheld) if has_reconnected() => {
+                    client.server.map(GapKind::NotArrived)
                 }
+                kind => kind,
             };
-            let kind = watch.shortfall(client, &commits, world).filter(is_true);
             all.extend(kind.map(|kind| Self {
                 client: client.id,
                 path: watch.path.to_owned(),
                 zxid: commits[0].zxid,
                 commit: commits[0].step,
+                due: watch.first_unreported(client, &commits),
                 changes: commits.len(),
                 delay: world.now().since(commits[0].at),
                 kind,
             }));
             let has_heard = || client.events.last().is_some_and(|it| it.at >= watch.at);
-            if commits.is_empty()
+            let seen = commits.first().map_or(watch.seen, |it| it.zxid);
+            if (commits.is_empty() && !has_heard() || !watch.is_one_shot())
+                && next.is_none()
+                && watch.error.is_none()
                 && watch.is_set(client)
-                && !has_heard()
-                && let Some((zxid, kind)) = watch.uncovered(writes)
+                && let Some((zxid, kind)) = watch.uncovered(seen, writes)
                 && let Some(count) = writes.commits().committed_in(zxid)
+                && let Some(commit) = timeline.index(count - 1)
+                // Another watch of the client may have reported that change.
+                && client.events.last().is_none_or(|it| it.at < commit.at)
             {
                 all.push(Self {
                     client: client.id,
                     path: watch.path.to_owned(),
                     zxid,
                     commit: count - 1,
+                    due: zxid,
                     changes: 0,
                     delay: Duration::ZERO,
                     kind,
                 });
             }
-            newer.push(watch);
+            newer.extend((watch.error.is_none() || kind.is_some()).then_some(watch));
         }
         all
     }

@@ -6,12 +6,13 @@ use zablab_store::base::ClientId;
 use zablab_store::model::ErrorCode;
 use zablab_store::phrase::Phrase;
 
-use super::names;
+use super::{names, servers};
 use crate::facts::why::{
-    Author, ClaimKind, ClientFact, ExpiryReason, GapKind, Ground, LastWrite, LostClaim, Refusal,
-    SessionEnd, SessionEndCause, WatchGap, ZnodeChange,
+    Author, ClaimKind, ClientFact, ExpiryReason, GapKind, Ground, LastWrite, LostClaim, Need,
+    NewList, Refusal, SessionEnd, SessionEndCause, Survival, WatchGap, ZnodeChange, ZnodeKind,
 };
 use crate::words::caption::{SubjectNames, z};
+use crate::words::names::clock;
 use crate::words::outcome::lasting;
 
 /// What the rule needs, and what was missing if the record says more.
@@ -38,15 +39,10 @@ pub(super) fn sentences(fact: &ClientFact, world: &World) -> Sentences {
             condition(ErrorCode::NoNode),
             phrase!("Nobody had created {path}.", "此前没有人创建过 {path}。"; path),
         ),
-        ClientFact::Reconfig(error, connected) => Sentences {
+        ClientFact::Reconfig(_, Some(list)) => new_list(list, world),
+        ClientFact::Reconfig(error, None) => Sentences {
             need: reconfig_condition(*error),
-            missing: (*error == ErrorCode::NewConfigNoQuorum && !connected.is_empty()).then(|| {
-                let ends = Vec::from_iter(connected.iter().copied().map(End::Server));
-                phrase!(
-                    "The leader could count only {who}.", "当时 Leader 只能算上{who}。";
-                    who = names(&ends, world)
-                )
-            }),
+            missing: None,
         },
         ClientFact::Refused(refusal) => refused(refusal, world),
         ClientFact::Watch(gap) => watch(gap, world),
@@ -64,17 +60,29 @@ fn timeout(end: &SessionEnd, who: &Phrase) -> Phrase {
             "{who}申请的超时是 {asked}，实际得到 {granted}"; who, asked, granted
         ),
     };
-    match end.how {
-        SessionEndCause::Silence {
-            server,
-            is_restarted: true,
-            ..
-        } => phrase!(
-            "{had}, which {server} restarted as the new leader.",
-            "{had}，{server} 成为 Leader 时又重新计时。"; had, server
+    let SessionEndCause::Silence {
+        server,
+        since,
+        is_restarted,
+        ..
+    } = end.how
+    else {
+        return phrase!("{had}.", "{had}。"; had);
+    };
+    let when = match is_restarted {
+        true => phrase!(
+            "{server} restarted every timeout as the new leader",
+            "{server} 成为 Leader，所有会话重新计时"; server
         ),
-        _ => phrase!("{had}.", "{had}。"; had),
-    }
+        false => phrase!(
+            "{server} learned of its last heartbeat or request",
+            "{server} 最后一次得知它的心跳或请求"; server
+        ),
+    };
+    phrase!(
+        "{had}, which ran from {since}, when {when}.", "{had}，从 {since} 算起，当时 {when}。";
+        had, since = clock(since.0), when
+    )
 }
 
 fn session_end(end: &SessionEnd, world: &World) -> Sentences {
@@ -206,10 +214,24 @@ pub(super) fn condition(error: ErrorCode) -> Phrase {
             "The ACL does not allow this to that client.",
             "ACL 不允许这个客户端执行此操作。"
         ),
-        _ => phrase!(
-            "The server checked the request, and refused it with {error}.",
-            "服务器检查请求后拒绝了它：{error}。"; error
+        ErrorCode::NotReadOnly => phrase!(
+            "Its server had no leader, and in read-only mode it answers only reads.",
+            "它所连的服务器没有 Leader，处于只读模式，只处理读请求。"
         ),
+        ErrorCode::SessionMoved => phrase!(
+            "The session had moved to another server, so the leader refuses what comes the old \
+             way.",
+            "会话已经转到另一台服务器，Leader 不再接受从原来那台转来的请求。"
+        ),
+        ErrorCode::NoWatcher => phrase!(
+            "The server has no such watch of this client.",
+            "服务器上没有这个客户端的这种 Watcher。"
+        ),
+        ErrorCode::QuotaExceeded => phrase!(
+            "The write would exceed a hard quota.",
+            "这次写入会超出硬配额。"
+        ),
+        _ => phrase!("The server refused it with {error}.", "服务器拒绝了它：{error}。"; error),
     }
 }
 
@@ -218,6 +240,11 @@ fn reconfig_condition(error: ErrorCode) -> Phrase {
         ErrorCode::NewConfigNoQuorum => phrase!(
             "A quorum of the new member list must already be with the leader as voters.",
             "新成员列表中必须已有足够多的服务器以投票身份跟随 Leader。"
+        ),
+        ErrorCode::NoAuth => phrase!(
+            "A reconfig needs the right to write /zookeeper/config, which at first only the \
+             superuser has.",
+            "reconfig 需要 /zookeeper/config 的写权限，起初只有超级用户才有。"
         ),
         ErrorCode::ReconfigInProgress => phrase!(
             "Only one reconfig may be open at a time, and an earlier one was not committed yet.",
@@ -232,11 +259,40 @@ fn reconfig_condition(error: ErrorCode) -> Phrase {
             "成员列表的版本与请求指定的不同。"
         ),
         ErrorCode::BadArguments => phrase!(
-            "The new member list must be valid, and keep enough voters.",
-            "新的成员列表必须有效，并保留足够的投票服务器。"
+            "The new member list must be valid, and keep at least two voters.",
+            "新的成员列表必须有效，并且至少保留两台投票服务器。"
         ),
         _ => condition(error),
     }
+}
+
+fn new_list(list: &NewList, world: &World) -> Sentences {
+    let need = phrase!(
+        "A reconfig begins only if {of} are with the leader already.",
+        "{of}已经与 Leader 同步，reconfig 才能开始。"; of = list.of.phrase(world)
+    );
+    let had = match list.present[..] {
+        [] => phrase!("none", "一台也没有"),
+        _ => phrase!("only {it}", "只有{it}"; it = servers(&list.present, world)),
+    };
+    let besides = match list.observing[..] {
+        [] => Phrase::default(),
+        _ => phrase!(
+            "; {it} {were}", "；{it}{were}";
+            it = servers(&list.observing, world),
+            were = match list.observing.len() {
+                1 => phrase!("was still an observer", "当时还是 Observer"),
+                _ => phrase!("were still observers", "当时还是 Observer"),
+            }
+        ),
+    };
+    both(
+        need,
+        phrase!(
+            "Of these, the leader could count {had}{besides}.", "当时其中{had}{besides}。";
+            had, besides
+        ),
+    )
 }
 
 fn last_write(write: &LastWrite, world: &World) -> Phrase {
@@ -260,14 +316,70 @@ fn last_write(write: &LastWrite, world: &World) -> Phrase {
         ZnodeChange::Set => phrase!("changed", "修改"),
         ZnodeChange::Delete => phrase!("deleted", "删除"),
     };
-    let owned = match write.is_ephemeral {
-        true => phrase!(", and its session owned it", "，这是它的会话拥有的临时节点"),
-        false => Phrase::default(),
-    };
+    let kind = write.kind.map(kind).unwrap_or_default();
     phrase!(
-        "{who} had {did} {path} ({zxid}){owned}.", "{who}已经{did}了 {path}（{zxid}）{owned}。";
-        who, did, path, zxid, owned
+        "{who} had {did} {path} ({zxid}){kind}.", "{who}已经{did}了 {path}（{zxid}）{kind}。";
+        who, did, path, zxid, kind
     )
+}
+
+fn kind(kind: ZnodeKind) -> Phrase {
+    match kind {
+        ZnodeKind::Persistent => phrase!(
+            " as a persistent znode, which stays until it is deleted",
+            "，它是持久节点，不删除就一直存在"
+        ),
+        ZnodeKind::Ephemeral => phrase!(
+            " as an ephemeral znode, which stays until its session ends",
+            "，它是临时节点，会话结束时才消失"
+        ),
+        ZnodeKind::Container => phrase!(
+            " as a container, which goes some time after its last child",
+            "，它是容器节点，最后一个子节点删除后过一段时间才消失"
+        ),
+        ZnodeKind::Ttl => phrase!(
+            " with a TTL, so it goes only some time after that has run out",
+            "，它是 TTL 节点，到期后过一段时间才消失"
+        ),
+    }
+}
+
+/// Why the znode that was in a request's way had not gone. A result has no room for this.
+pub(super) fn survival(need: &Need) -> Option<Phrase> {
+    let Need::Client(fact) = need else {
+        return None;
+    };
+    let ClientFact::Written(_, write) = &**fact else {
+        return None;
+    };
+    Some(match write.survival? {
+        Survival::Outlived(zxid) => phrase!(
+            "That client’s session had ended ({zxid}), but this removes only ephemeral znodes.",
+            "该客户端的会话已经结束（{zxid}），但随会话删除的只有临时节点。"; zxid = z(zxid)
+        ),
+        Survival::Revived {
+            zxid,
+            was_session_end,
+            is_restored,
+        } => {
+            let how = match is_restored {
+                true => phrase!("a restore gave up that write", "恢复备份放弃了那次写入"),
+                false => phrase!("that write was lost", "那次写入丢失了"),
+            };
+            match was_session_end {
+                true => phrase!(
+                    "That session had ended ({zxid}), but {how}, so both are back until the \
+                     session times out.",
+                    "该会话本已结束（{zxid}），但{how}，所以会话和节点都回来了，直到会话超时。";
+                    zxid = z(zxid), how
+                ),
+                false => phrase!(
+                    "It had been deleted ({zxid}), but {how}.", "它本已被删除（{zxid}），但{how}。";
+                    zxid = z(zxid), how
+                ),
+            }
+        }
+    })
 }
 
 fn refused(refusal: &Refusal, world: &World) -> Sentences {
@@ -336,6 +448,27 @@ fn watch(gap: &WatchGap, world: &World) -> Sentences {
             "重连后 Watcher 会重新注册；znode 此时有差异，它才触发一次。"
         ),
         GapKind::Used => phrase!("A watch fires only once.", "Watcher 只触发一次。"),
+        GapKind::NeverSet(ErrorCode::NoNode) => phrase!(
+            "On a missing znode, getData and getChildren set no watch; exists does.",
+            "znode 不存在时，getData 和 getChildren 不会注册 Watcher，exists 才会。"
+        ),
+        GapKind::NeverSet(_) => phrase!(
+            "A request that fails sets no watch.",
+            "请求失败时，Watcher 不会注册。"
+        ),
+        GapKind::Removed => phrase!(
+            "A watch that is removed no longer fires.",
+            "Watcher 移除后就不再触发。"
+        ),
+        GapKind::Withheld => phrase!(
+            "A client is notified only of a znode that it may read.",
+            "客户端有权读取 znode，才会收到它的通知。"
+        ),
+        GapKind::OnlyAcl => phrase!("A new ACL fires no watch.", "修改 ACL 不会触发 Watcher。"),
+        GapKind::Below => phrase!(
+            "Only a recursive watch covers every change below its znode.",
+            "只有递归 Watcher 才覆盖 znode 之下的所有变更。"
+        ),
         GapKind::ChildsData => phrase!(
             "A watch on children fires only if one is created or deleted.",
             "对子节点列表的 Watcher 只在增删子节点时触发。"
@@ -359,13 +492,13 @@ fn watch(gap: &WatchGap, world: &World) -> Sentences {
     };
     let missing = match gap.kind {
         GapKind::Renewed if n > 1 => phrase!(
-            "{path} had {n} changes while {who} was away, the first {delay} earlier ({zxid}).",
-            "{who}断线期间 {path} 变了 {n} 次，第一次在 {delay}之前（{zxid}）。";
+            "{path} had {n} changes before {who} reconnected, the first {delay} earlier ({zxid}).",
+            "{who}重连之前 {path} 变了 {n} 次，第一次在 {delay}之前（{zxid}）。";
             path, n, who, delay, zxid
         ),
         GapKind::Renewed => phrase!(
-            "{path} had changed {delay} earlier ({zxid}), while {who} was away.",
-            "{path} 在 {delay}之前就变了（{zxid}），当时{who}不在线。"; path, delay, zxid, who
+            "{path} had changed {delay} earlier ({zxid}), before {who} reconnected.",
+            "{path} 在 {delay}之前就变了（{zxid}），那是在{who}重连之前。"; path, delay, zxid, who
         ),
         GapKind::SlowWay(server) => phrase!(
             "{server} sent the notification, but {who} read it only {delay} after {zxid}.",
@@ -382,8 +515,28 @@ fn watch(gap: &WatchGap, world: &World) -> Sentences {
             "The write {zxid} only created or deleted a child.", "写入 {zxid} 只是增删了子节点。"; zxid
         ),
         GapKind::Used => phrase!(
-            "It had fired before the write {zxid}, and {who} had not set it again.",
-            "它在写入 {zxid} 之前已经触发过，{who}没有重新注册。"; zxid, who
+            "An earlier change had fired it, and {who} had not set it again for the write {zxid}.",
+            "更早的变更已经触发过它，写入 {zxid} 时{who}还没有重新注册。"; zxid, who
+        ),
+        GapKind::NeverSet(error) => phrase!(
+            "{who} got {error} when it asked for the watch, so none was there for the write \
+             {zxid}.",
+            "{who}注册时得到的是 {error}，所以写入 {zxid} 时并没有 Watcher。"; who, error, zxid
+        ),
+        GapKind::Removed => phrase!(
+            "{who} had removed it before the write {zxid}.", "{who}在写入 {zxid} 之前已经移除了它。";
+            who, zxid
+        ),
+        GapKind::Withheld => phrase!(
+            "The ACL of a changed znode kept its notification from {who}.",
+            "发生变更的 znode 的 ACL 不允许通知{who}。"; who
+        ),
+        GapKind::OnlyAcl => phrase!(
+            "The write {zxid} only changed the ACL.", "写入 {zxid} 只修改了 ACL。"; zxid
+        ),
+        GapKind::Below => phrase!(
+            "The write {zxid} changed a znode below {path}, and the watch is not recursive.",
+            "写入 {zxid} 修改的是 {path} 之下的 znode，而这个 Watcher 不是递归的。"; zxid, path
         ),
         GapKind::SessionOver => phrase!(
             "The session of {who} ended before it heard of {zxid}.",
@@ -398,12 +551,12 @@ fn watch(gap: &WatchGap, world: &World) -> Sentences {
             zxid, server
         ),
         GapKind::Undone => phrase!(
-            "{path} was created and deleted again ({zxid}) while {who} was away.",
-            "{who}断线期间，{path} 被创建后又被删除（{zxid}）。"; path, zxid, who
+            "{path} was created and deleted again ({zxid}) before {who} reconnected.",
+            "{who}重连之前，{path} 被创建后又被删除（{zxid}）。"; path, zxid, who
         ),
         GapKind::Skipped => phrase!(
-            "{who} was away during a change, and got no notification for it.",
-            "有变更发生时{who}不在线，所以没有收到它的通知。"; who
+            "The connection of {who} broke before the write {due} was reported to it.",
+            "写入 {due} 还没通知到{who}，它的连接就断了。"; who, due = z(gap.due)
         ),
     };
     both(need, missing)

@@ -6,11 +6,13 @@ mod expiry;
 mod finding;
 mod hindrances;
 mod need;
+mod remarks;
 
 use zablab_sim::world::{End, World};
-use zablab_store::base::Order;
+use zablab_store::base::{Order, ServerId};
 use zablab_store::phrase::Phrase;
 
+use super::names::clock;
 use super::rules::Rule;
 use super::{anomaly, caption};
 use crate::facts::why::{Answer, Asked, ClientFact, Need, Obstacle, Question, Wait};
@@ -179,10 +181,10 @@ impl Answer {
             .told()
             .iter()
             .find_map(|it| hindrances::rule(&it.obstacle));
-        all.extend(
-            self.missing(world)
-                .map(|it| sentence(it, self.steps[1], rule)),
-        );
+        let remarks = self.remarks.iter().map(|it| it.sentence(world));
+        let second = [self.missing(world), clients::survival(&self.wait.need)];
+        let second = second.into_iter().flatten().chain(remarks);
+        all.extend(in_a_row(second).map(|it| sentence(it, self.steps[1], rule)));
         all
     }
 
@@ -191,7 +193,9 @@ impl Answer {
         let need = need::sentence(&self.wait, world).0;
         // That a request has to travel is no news beside its result.
         let need = (!matches!(self.wait.need, Need::Exchange(_))).then_some(need);
-        need.into_iter().chain(self.missing(world)).collect()
+        let remark = || Some(self.remarks.first()?.sentence(world));
+        let second = self.missing(world).or_else(remark);
+        need.into_iter().chain(second).collect()
     }
 
     fn missing(&self, world: &World) -> Option<Phrase> {
@@ -203,7 +207,24 @@ impl Answer {
         {
             return Some(reason);
         }
-        hindrances::sentence(&self.wait.told(), self.wait.question.is_of_past(), world)
+        let mut told = self.wait.told();
+        let Some(at) = self.at else {
+            return hindrances::sentence(&told, self.wait.question.is_of_past(), world);
+        };
+        // A server is soon back, and the reader may then see it serve.
+        let idle = Vec::from_iter(told.extract_if(.., |it| it.obstacle == Obstacle::NotServing));
+        let when = |it| phrase!("{it} at {at}", "在 {at} 时{it}"; it, at = clock(at.0));
+        let mut all = Vec::new();
+        if !idle.is_empty() {
+            all.push(when(hindrances::clauses(&idle, (true, true), world)));
+        }
+        if !told.is_empty() {
+            all.push(hindrances::clauses(&told, (true, idle.is_empty()), world));
+        }
+        let all = all
+            .into_iter()
+            .reduce(|a, b| phrase!("{a}; {b}", "{a}；{b}"; a, b))?;
+        Some(phrase!("{all}.", "{all}。"; all))
     }
 
     /// The servers and clients that the answer names.
@@ -223,6 +244,15 @@ impl Answer {
         all.dedup();
         all
     }
+}
+
+/// Joins whole sentences.
+fn in_a_row(all: impl Iterator<Item = Phrase>) -> Option<Phrase> {
+    all.reduce(|a, b| phrase!("{a} {b}", "{a}{b}"; a, b))
+}
+
+fn servers(ids: &[ServerId], world: &World) -> Phrase {
+    names(&Vec::from_iter(ids.iter().copied().map(End::Server)), world)
 }
 
 /// Joins clauses, with "and" before the last.

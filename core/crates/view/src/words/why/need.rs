@@ -1,18 +1,45 @@
 //! The first sentence of an answer: what the rule needs.
 
-use zablab_sim::world::{End, World};
+use zablab_sim::world::World;
 use zablab_store::base::{ServerId, Text};
 use zablab_store::phrase::Phrase;
 
-use super::{clients, names};
-use crate::facts::why::{Need, Purpose, Wait};
+use super::{clients, servers};
+use crate::facts::why::Obstacle::DiskFull;
+use crate::facts::why::{Electorate, Need, Purpose, Wait};
 use crate::facts::writes::Gone;
 use crate::words::caption::z;
-use crate::words::incident::{because, values};
+use crate::words::incident::{because, listed, values};
 use crate::words::rules::Rule;
 
-fn servers(ids: &[ServerId], world: &World) -> Phrase {
-    names(&Vec::from_iter(ids.iter().copied().map(End::Server)), world)
+impl Electorate {
+    /// How many of which servers make a quorum, such as "2 of the voters S1, S2 and S3".
+    pub(super) fn phrase(&self, world: &World) -> Phrase {
+        let who = servers(&self.voters, world);
+        let list = match self.is_new {
+            true => phrase!("the new list’s voters {who}", "新列表的投票服务器{who}"; who),
+            false => phrase!("the voters {who}", "投票服务器{who}"; who),
+        };
+        match self.needed {
+            _ if self.voters.len() == 1 => {
+                phrase!("the only voter, {who}", "唯一的投票服务器{who}"; who)
+            }
+            Some(2) if self.voters.len() == 2 => phrase!("both of {list}", "{list}两台都"; list),
+            Some(n) if n == self.voters.len() => phrase!("all of {list}", "{list}全部"; list),
+            Some(n) => phrase!("{n} of {list}", "{list}中有 {n} 台"; n, list),
+            None if self.groups.len() < 2 => {
+                phrase!("a majority by weight of {list}", "{list}中权重过半的"; list)
+            }
+            None => {
+                let group = |it: &Vec<_>| phrase!("({it})", "（{it}）"; it = Text::list(it));
+                phrase!(
+                    "a majority by weight in more than half of the groups {all}",
+                    "在{all}这些分组的过半数里，都有权重过半的服务器";
+                    all = listed(self.groups.iter().map(group).collect())
+                )
+            }
+        }
+    }
 }
 
 pub(super) fn sentence(wait: &Wait, world: &World) -> (Phrase, Option<Rule>) {
@@ -21,10 +48,10 @@ pub(super) fn sentence(wait: &Wait, world: &World) -> (Phrase, Option<Rule>) {
             server,
             purpose,
             have,
-            needed,
+            of,
         } => quorum(
             (*server, *purpose),
-            (have, *needed),
+            (have, of),
             wait.question.is_of_past(),
             world,
         ),
@@ -40,18 +67,28 @@ pub(super) fn sentence(wait: &Wait, world: &World) -> (Phrase, Option<Rule>) {
             server,
             leader,
             heard,
+            of,
         } => (
-            phrase!("To join the leader {leader}, {server} must hear from a quorum that includes {leader} itself, and it has heard from {who}.",
-                "{server} 要跟随 {leader}，必须得到足够多服务器的回应，其中要有 {leader} 本身；目前{who}回应。";
-                server, leader, who = match heard[..] { [] => phrase!("nobody", "还没有服务器"), _ => phrase!("{it}", "只有{it}"; it = servers(heard, world)) }),
+            phrase!("To join the leader {leader}, {server} must hear from {of}, including \
+            {leader} itself, and it has heard from {who}.",
+            "{server} 要跟随 {leader}，需要{of}回应，其中要有 {leader} 本身；目前{who}回应。";
+            server, leader, of = of.phrase(world),
+            who = match heard[..] {
+                [] => phrase!("nobody", "还没有服务器"),
+                _ => phrase!("{it}", "只有{it}"; it = servers(heard, world)),
+            }),
             Rule::Join,
         ),
         Need::CatchUp { server, leader } => (
             phrase!("{server} serves only once it has the history of {leader}.", "{server} 与 {leader} 同步完成后才能提供服务。"; server, leader),
             Rule::Adopt,
         ),
-        Need::Running(server) => (
+        Need::Running(server) if wait.hindrances.iter().any(|it| it.obstacle == DiskFull) => (
             phrase!("{server} serves only while it runs and can write to its disk.", "{server} 正常运行、磁盘可写，才能提供服务。"; server),
+            Rule::Recover,
+        ),
+        Need::Running(server) => (
+            phrase!("{server} serves only while it runs.", "{server} 正常运行，才能提供服务。"; server),
             Rule::Recover,
         ),
         Need::Connection => (
@@ -117,7 +154,7 @@ pub(super) fn sentence(wait: &Wait, world: &World) -> (Phrase, Option<Rule>) {
 
 fn quorum(
     (server, purpose): (ServerId, Purpose),
-    (have, needed): (&[ServerId], Option<usize>),
+    (have, of): (&[ServerId], &Electorate),
     is_past: bool,
     world: &World,
 ) -> (Phrase, Rule) {
@@ -135,17 +172,13 @@ fn quorum(
             phrase!("an ACK for NEWLEADER", "对 NEWLEADER 回 ACK"),
             Rule::Establish,
         ),
-        Purpose::Followers => (phrase!("support", "的支持"), Rule::Resign),
+        Purpose::Followers => (phrase!("support", "支持它"), Rule::Resign),
         Purpose::Acks(zxid) => (
             phrase!("an ACK for {zxid}", "对 {zxid} 回 ACK"; zxid = z(zxid)),
             Rule::Commit,
         ),
     };
-    let from = match needed {
-        Some(1) => phrase!("one voter", " 1 台投票服务器"),
-        Some(n) => phrase!("{n} voters", " {n} 台投票服务器"; n),
-        None => phrase!("a quorum", "足够多的服务器"),
-    };
+    let from = of.phrase(world);
     let got = match have {
         [] => phrase!("none", "一台也没有"),
         [own] if *own == server => phrase!("only its own", "只有它自己"),

@@ -18,6 +18,8 @@ pub struct Defeat {
 pub enum DefeatReason {
     Outvoted(VoteComparison),
     Weightless,
+    /// Its own member list does not name it as a voter.
+    NoCandidate,
     /// Its vote would have won, but had no part in the election.
     Absent,
 }
@@ -31,7 +33,9 @@ impl Defeat {
         let (better, worse) = (winner.initial_vote(), loser.initial_vote());
         let reason = if winner.ensemble().weight(loser.id()) == 0 {
             DefeatReason::Weightless
-        } else if worse.leader == loser.id() && winner.beats(better, worse) {
+        } else if worse.leader != loser.id() {
+            DefeatReason::NoCandidate
+        } else if winner.beats(better, worse) {
             DefeatReason::Outvoted(VoteComparison::of(better, worse, world.config()))
         } else {
             DefeatReason::Absent
