@@ -162,7 +162,8 @@ impl Search {
         // Several faults may each be enough, so that leaving out only one of them changes nothing.
         let (mut groups, mut named) = (Vec::new(), 0);
         while self.arises(named, 0)? {
-            let group = self.without_luck(self.enough_among(all & !named, lacking)?)?;
+            let group =
+                self.without_luck(self.enough_among(all & !named, lacking)?, all & !named)?;
             let causes = group.named & !lucky;
             match (group.named, causes) {
                 (0, _) => return Ok(None),
@@ -182,13 +183,21 @@ impl Search {
     }
 
     /// Leaves out one suspect after the other, as long as the fact still arises: newest first, and
-    /// those that have acted last. Those that have completed the fact stay in any case.
+    /// those that have acted last. Those that have completed the fact, or were decisive, stay.
     fn enough_among(&self, pool: Suspects, lacking: Lacking) -> Known<Group> {
+        let mut decisive = 0;
+        for suspect in members(pool & self.acted & !self.completed) {
+            let result = self.result(self.only(pool & !suspect), None, 0)?;
+            if lacking.is_shown_by(result) && self.set_of(&result.refused) == 0 {
+                decisive |= suspect;
+            }
+        }
         let mut group = Group {
             kept: pool,
-            named: pool & self.completed,
+            named: pool & self.completed | decisive,
+            decisive,
         };
-        let open = pool & !self.completed;
+        let open = pool & !group.named;
         let idle_first = members(open & self.acted).chain(members(open & !self.acted));
         for suspect in idle_first.rev() {
             let result = self.result(self.only(group.kept & !suspect), None, 0)?;
@@ -206,16 +215,20 @@ impl Search {
     }
 
     /// Drops the suspects that matter in no other timing, and so have only shifted the run's own.
-    fn without_luck(&self, mut group: Group) -> Known<Group> {
+    fn without_luck(&self, mut group: Group, pool: Suspects) -> Known<Group> {
         for suspect in members(group.named & !self.completed).rev() {
             if group.named == suspect {
                 break;
             }
             let (mut is_tested, mut matters) = (false, false);
+            let among = match group.decisive & suspect {
+                0 => group.kept,
+                _ => pool,
+            };
             for timing in 1..TIMINGS {
-                if !matters && self.arises(self.only(group.kept), timing)? {
+                if !matters && self.arises(self.only(among), timing)? {
                     is_tested = true;
-                    matters = !self.arises(self.only(group.kept & !suspect), timing)?;
+                    matters = !self.arises(self.only(among & !suspect), timing)?;
                 }
             }
             if is_tested && !matters {
@@ -345,6 +358,9 @@ impl Lacking {
 struct Group {
     kept: Suspects,
     named: Suspects,
+    /// Those that have acted, and whose absence alone prevents the fact. Among fewer suspects they
+    /// may seem needless, but that is a run which did not happen.
+    decisive: Suspects,
 }
 
 /// Each member as a set of its own, oldest first.

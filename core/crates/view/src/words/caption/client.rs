@@ -33,12 +33,12 @@ pub(crate) fn after_renewal(watches: RenewedWatches) -> Phrase {
         ),
         RenewedWatches::Persistent => phrase!(
             "A persistent watch reports nothing that it missed.",
-            "持久 Watcher 不会补报错过的变更。"
+            "持久 Watcher 不会补发错过的变更。"
         ),
         RenewedWatches::Both => phrase!(
             "One-time watches fire for what differs now. Persistent ones report nothing that \
              they missed.",
-            "一次性 Watcher 遇到差异会立即触发，持久 Watcher 则不会补报错过的变更。"
+            "一次性 Watcher 遇到差异会立即触发，持久 Watcher 则不会补发错过的变更。"
         ),
     }
 }

@@ -23,8 +23,12 @@ pub(super) fn begun(client: &Phrase, recipe: Recipe, path: &str) -> Phrase {
         Recipe::Election => {
             phrase!("{client} stands for election at {path}.", "{client}在 {path} 参加选主。"; client, path)
         }
+        Recipe::Barrier { size: 1, .. } => phrase!(
+            "{client} comes to the barrier {path}, which waits for nobody else.",
+            "{client}来到屏障 {path}，不必等待其他客户端。"; client, path
+        ),
         Recipe::Barrier { size, .. } => phrase!(
-            "{client} comes to the barrier {path}. Clients that it needs to open: {size}.",
+            "{client} comes to the barrier {path}. It opens when {size} clients are there.",
             "{client}来到屏障 {path}，到齐 {size} 个客户端才会打开。"; client, path, size
         ),
         Recipe::Write { .. } => {

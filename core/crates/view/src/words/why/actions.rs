@@ -8,7 +8,7 @@ use zablab_store::phrase::{Phrase, ToPhrase};
 
 use super::joined;
 use crate::words::incident::listed;
-use crate::words::names;
+use crate::words::{caption, names};
 
 pub(super) fn clauses(actions: &[&Recorded]) -> Option<Phrase> {
     let mut groups: Vec<Vec<&Command>> = Vec::new();
@@ -183,7 +183,9 @@ fn verb(command: &Command, it: &Phrase) -> Phrase {
         Command::Snapshot(..) => phrase!("had {it} take a snapshot", "让{it}生成了快照"; it),
         Command::Purge { .. } => phrase!("purged old files on {it}", "清理了{it}上的旧文件"; it),
         Command::Clock { .. } => phrase!("moved the clock of {it}", "调整了{it}的时钟"; it),
-        Command::Invoke { .. } => phrase!("asked for a reconfig", "发起了成员变更"),
+        Command::Invoke { request, .. } => {
+            phrase!("asked for {it}", "发起了 {it}"; it = caption::request(request))
+        }
         Command::EditMembers { .. } => {
             phrase!("edited the member list of {it}", "修改了{it}的成员列表"; it)
         }

@@ -183,7 +183,7 @@ fn ending(question: &Question, ending: ReplayEnding) -> Phrase {
             phrase!("a leader can commit", "集群可以提交写入")
         }
         (_, Question::NotServing(id)) => phrase!("{id} serves", "{id} 正常提供服务"; id),
-        (_, Question::SessionEnded(_)) => phrase!("the session survives", "会话没有结束"),
+        (_, Question::SessionEnded(_)) => phrase!("the session survives", "会话就不会结束"),
         (_, Question::ClaimLost(_)) => phrase!("the client does not lose it", "就不会失去"),
         (_, Question::Refused { .. }) => phrase!("no such refusal lasts", "不会一直被拒绝"),
         (_, Question::Watch { is_missed, .. }) => match is_missed {
