@@ -19,10 +19,11 @@ macro_rules! words {
 
         impl Word {
             /// The text in `lang`.
-            pub(crate) const fn get(self, lang: Lang) -> &'static str {
-                match (self, lang) {
-                    $((Self::$variant, Lang::En) => $en, (Self::$variant, Lang::Zh) => $zh,)*
-                }
+            pub(crate) fn get(self, lang: Lang) -> &'static str {
+                let both = match self {
+                    $(Self::$variant => sentence!($en, $zh),)*
+                };
+                both.template(lang)
             }
         }
     };

@@ -86,7 +86,7 @@ pub struct Phrase(Option<Arc<Part>>);
 
 #[derive(Debug, PartialEq, Eq)]
 enum Part {
-    Template(&'static Sentence, Vec<Phrase>),
+    Template(Sentence, Vec<Phrase>),
     /// A path, a value or a number, which is shown as it is.
     Data(String),
     Words(Text),
@@ -105,7 +105,7 @@ impl Phrase {
     }
 
     #[inline(never)]
-    pub fn new(template: &'static Sentence, args: &[&dyn ToPhrase]) -> Self {
+    pub fn new(template: Sentence, args: &[&dyn ToPhrase]) -> Self {
         let args = args.iter().map(|it| it.phrase());
         Self::of(Part::Template(template, args.collect()))
     }

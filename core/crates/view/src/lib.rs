@@ -50,7 +50,7 @@ pub use words::{caption, text};
 pub use words::{names, outcome, rules, value};
 pub use zablab_store::base::{Lang, Text};
 // Re-exported so that front ends can build bilingual texts without depending on `zablab_store`.
-pub use zablab_store::{say, text};
+pub use zablab_store::{say, sentence, text};
 
 /// The outline of a run, as facts and as the strip above the stage.
 pub mod episodes {

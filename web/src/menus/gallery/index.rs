@@ -75,7 +75,7 @@ pub(super) fn with_index<T>(read: impl FnOnce(&Index) -> T) -> T {
 
 impl IndexState {
     /// What stands instead of a verdict on the results, which a partial index cannot give.
-    pub(super) const fn status(self, lang: Lang) -> Option<&'static str> {
+    pub(super) fn status(self, lang: Lang) -> Option<&'static str> {
         match self {
             Self::Missing | Self::Loading => Some(Word::Loading.get(lang)),
             Self::Failed => Some(Word::Failed.get(lang)),

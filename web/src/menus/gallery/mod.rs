@@ -52,7 +52,7 @@ pub(crate) use resume::resume_line;
 /// From this window width in pixels, the lesson list has three columns. `static/styles/features/list.css` has the same number.
 const THREE_COLUMNS: u32 = 1000;
 
-pub(crate) const fn overlay_title(overlay: &Overlay, lang: Lang) -> &'static str {
+pub(crate) fn overlay_title(overlay: &Overlay, lang: Lang) -> &'static str {
     match overlay {
         Overlay::List => HeaderWord::Lessons,
         Overlay::Search(_) => HeaderWord::Search,

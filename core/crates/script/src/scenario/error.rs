@@ -15,7 +15,7 @@ use zablab_store::base::sentence::Sentence;
 use zablab_store::phrase::{self, Notation, ToPhrase};
 
 /// A short description, in both languages, of what the parser expects.
-pub type Phrase = &'static Sentence;
+pub type Phrase = Sentence;
 
 /// A position in a script. Lines and columns count from 1, and columns count characters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -6,7 +6,7 @@
 //!      │ when it is compiled: both languages name the same arguments, or it does not compile;
 //!      │ each name becomes one byte, its number
 //!      ▼
-//!   Sentence { en: "\1 votes for \2.", zh: "\1 投票给 \2。" } ──► say(&[&s, &vote.leader]) ──► Text
+//!   Sentence("\1 votes for \2.\0\1 投票给 \2。") ──► say(&[&s, &vote.leader]) ──► Text
 //! ```
 //! An argument can be any `Display` value, or a [`Text`], which is inserted in the language of the surrounding
 //! sentence.
@@ -40,18 +40,24 @@ impl Say for &Text {
 }
 
 /// A sentence template with placeholders for its arguments. `text!` creates it.
+///
+/// Both languages are in one string, with a zero byte between them. Addresses hardly compress, and
+/// a string for each language would make the page's download about 30 KB larger. Any other byte
+/// below 0x20 is a placeholder that holds an argument's number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Sentence {
-    /// The English template. A byte below 0x20 is a placeholder that holds an argument's number.
-    pub en: &'static str,
-    /// The template in Simplified Chinese.
-    pub zh: &'static str,
-}
+pub struct Sentence(pub &'static str);
 
 impl Sentence {
+    /// The template of one language. Without arguments, that is the finished text.
+    #[inline(never)]
+    pub fn template(self, lang: Lang) -> &'static str {
+        let (en, zh) = self.0.split_once('\0').unwrap_or((self.0, self.0));
+        lang.pick(en, zh)
+    }
+
     /// Formats the sentence in both languages.
     #[inline(never)]
-    pub fn say(&self, args: &[&dyn Say]) -> Text {
+    pub fn say(self, args: &[&dyn Say]) -> Text {
         Text {
             en: self.get(Lang::En, args),
             zh: self.get(Lang::Zh, args),
@@ -60,8 +66,8 @@ impl Sentence {
 
     /// Formats the sentence in one language.
     #[inline(never)]
-    pub fn get(&self, lang: Lang, args: &[&dyn Say]) -> String {
-        let mut out = String::with_capacity(self.en.len() + 8 * args.len());
+    pub fn get(self, lang: Lang, args: &[&dyn Say]) -> String {
+        let mut out = String::with_capacity(self.0.len() / 2 + 8 * args.len());
         for (words, arg) in self.pieces(lang) {
             out.push_str(words);
             if let Some(arg) = arg.and_then(|it| args.get(it)) {
@@ -72,10 +78,8 @@ impl Sentence {
     }
 
     /// The words between the placeholders, each with the index of the argument that follows them.
-    pub(crate) fn pieces(&self, lang: Lang) -> impl Iterator<Item = (&'static str, Option<usize>)> {
-        let pieces = lang
-            .pick(self.en, self.zh)
-            .split_inclusive(|sign| sign < ' ');
+    pub(crate) fn pieces(self, lang: Lang) -> impl Iterator<Item = (&'static str, Option<usize>)> {
+        let pieces = self.template(lang).split_inclusive(|sign| sign < ' ');
         pieces.map(|it| match it.as_bytes() {
             [.., number @ 1..b' '] => (&it[..it.len() - 1], Some(usize::from(number - 1))),
             _ => (it, None),
@@ -83,9 +87,9 @@ impl Sentence {
     }
 }
 
-impl From<&Sentence> for Text {
+impl From<Sentence> for Text {
     /// Converts a sentence that has no arguments.
-    fn from(sentence: &Sentence) -> Self {
+    fn from(sentence: Sentence) -> Self {
         sentence.say(&[])
     }
 }
@@ -106,16 +110,18 @@ pub const fn coded_len(text: &str) -> usize {
     len
 }
 
-/// Replaces each `{name}` in `text` with one byte: its position in `names`, counted from 1. An unknown or unused name
-/// is a compile error.
+/// Replaces each `{name}` in the two languages of `text` with one byte: its position in `names`,
+/// counted from 1. A name that is unknown, or that one language lacks, is a compile error.
 pub const fn coded<const LEN: usize>(text: &str, names: &[&str]) -> [u8; LEN] {
     let text = text.as_bytes();
     let mut out = [0; LEN];
     let (mut at, mut len, mut used) = (0, 0, 0_u32);
-    while at < text.len() {
-        assert!(text[at] >= b' ', "a sentence is one line");
-        out[len] = text[at];
-        if text[at] == b'{' {
+    while at <= text.len() {
+        if at == text.len() || text[at] == 0 {
+            let all = used.count_ones() as usize == names.len();
+            assert!(all, "both languages say every argument");
+            used = 0;
+        } else if text[at] == b'{' {
             let start = at + 1;
             while text[at] != b'}' {
                 at += 1;
@@ -130,14 +136,13 @@ pub const fn coded<const LEN: usize>(text: &str, names: &[&str]) -> [u8; LEN] {
             }
             out[len] = name as u8 + 1;
             used |= 1 << name;
+        } else {
+            assert!(text[at] >= b' ', "a sentence is one line");
+            out[len] = text[at];
         }
         at += 1;
         len += 1;
     }
-    assert!(
-        used.count_ones() as usize == names.len(),
-        "both languages say every argument"
-    );
     out
 }
 
@@ -156,12 +161,15 @@ const fn is_at(text: &[u8], start: usize, end: usize, name: &str) -> bool {
     true
 }
 
-/// Checks that a text without arguments has no byte below 0x20, which would be mistaken for a placeholder.
+/// Checks that a text without arguments has no byte that would be mistaken for a placeholder.
 pub const fn plain(text: &'static str) -> &'static str {
     let bytes = text.as_bytes();
     let mut at = 0;
     while at < bytes.len() {
-        assert!(bytes[at] >= b' ', "a sentence is one line");
+        assert!(
+            bytes[at] >= b' ' || bytes[at] == 0,
+            "a sentence is one line"
+        );
         at += 1;
     }
     text
@@ -181,22 +189,15 @@ pub const fn as_text(coded: &'static [u8]) -> &'static str {
 #[macro_export]
 macro_rules! sentence {
     ($en:literal, $zh:literal; $($name:ident),+) => {{
+        use $crate::base::sentence as it;
+        const TEXT: &str = concat!($en, "\0", $zh);
         const NAMES: &[&str] = &[$(stringify!($name)),+];
-        const EN: &[u8] = &$crate::base::sentence::coded::<{ $crate::base::sentence::coded_len($en) }>($en, NAMES);
-        const ZH: &[u8] = &$crate::base::sentence::coded::<{ $crate::base::sentence::coded_len($zh) }>($zh, NAMES);
-        const SENTENCE: &$crate::base::sentence::Sentence = &$crate::base::sentence::Sentence {
-            en: $crate::base::sentence::as_text(EN),
-            zh: $crate::base::sentence::as_text(ZH),
-        };
-        SENTENCE
+        const CODED: &str = it::as_text(&it::coded::<{ it::coded_len(TEXT) }>(TEXT, NAMES));
+        it::Sentence(CODED)
     }};
     ($en:literal, $zh:literal) => {{
-        const SENTENCE: &$crate::base::sentence::Sentence =
-            &$crate::base::sentence::Sentence {
-                en: $crate::base::sentence::plain($en),
-                zh: $crate::base::sentence::plain($zh),
-            };
-        SENTENCE
+        const TEXT: &str = $crate::base::sentence::plain(concat!($en, "\0", $zh));
+        $crate::base::sentence::Sentence(TEXT)
     }};
 }
 
