@@ -157,3 +157,15 @@ fn an_endless_run_fails_and_a_long_sweep_is_cut_short_after_a_whole_round() {
             .contains("at most 100000 steps")
     );
 }
+
+#[test]
+#[ignore = "slow"]
+fn a_long_sweep_over_a_range_plays_every_part_of_it() {
+    let sweep = swept(&format!("{HEAD}{SET_UP}run 900s..1000s\n"));
+    assert!(
+        sweep.steps() > SWEEP_STEPS_MAX / 10 * 11,
+        "{}",
+        sweep.steps()
+    );
+    assert_eq!(sweep.results().rounds(), RUNS);
+}

@@ -7,8 +7,10 @@ use zablab_view::stage::StageLayout;
 
 use super::Experiment;
 use super::run::{self, CountedRun};
+use super::variant::Variant;
 
-/// No new round begins after this many steps.
+/// No new round begins after this many steps, unless the script waits within a range. Its first
+/// rounds cover only the low part of that range, so their mean would be wrong.
 pub const SWEEP_STEPS_MAX: u64 = 400_000;
 
 #[derive(Clone, Debug)]
@@ -121,7 +123,8 @@ impl Sweep {
         for (runs, run) in self.results.runs.iter_mut().zip(self.round.drain(..)) {
             runs.push(run);
         }
-        self.results.is_cut_short = self.is_busy() && self.steps >= SWEEP_STEPS_MAX;
+        let has_range = self.experiment.variants.iter().any(Variant::has_range);
+        self.results.is_cut_short = self.is_busy() && self.steps >= SWEEP_STEPS_MAX && !has_range;
         if !self.is_busy() {
             self.set_ups.clear();
         }

@@ -33,6 +33,12 @@ impl Variant {
         Ok(variant)
     }
 
+    /// Whether the script waits within a range, of which each run gets its own part.
+    pub(super) fn has_range(&self) -> bool {
+        let mut actions = self.program.actions();
+        actions.any(|it| matches!(it, Action::RunBetween(_)))
+    }
+
     /// The number of lines at the beginning that all runs have in common.
     pub(super) fn shared_lines(&self) -> usize {
         let set_up = self.program.actions().take(self.set_up_end);
