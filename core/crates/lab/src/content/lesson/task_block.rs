@@ -68,6 +68,14 @@ impl Assembly {
         };
         self.guide.from = self.chapter_in(keys, "from");
         self.guide.tools = Tool::for_verbs(&keys.list("allow"));
+        if let Some(hint) = keys.all("hint").nth(HINTS_MAX) {
+            let what = text!(
+                "A task shows {most} hints, so this one is left out. Join it to an earlier one.",
+                "一个任务最多显示 {most} 条提示，这一条不会显示。请把它并入前面的提示。";
+                most = HINTS_MAX
+            );
+            self.problems.warn(hint.line, what);
+        }
         let hints = 0..keys.all("hint").count().min(HINTS_MAX);
         self.guide.hints = hints.map(|at| self.task_text(pair, "hint", at)).collect();
         if keys.get("goal").is_some() {

@@ -423,6 +423,18 @@ fn a_task_without_a_goal_is_free_play_from_its_chapter() {
 }
 
 #[test]
+fn a_hint_that_is_left_out_gets_a_warning_at_its_line() {
+    let with = |hints| {
+        let hints = "hint: Look again.\n".repeat(hints);
+        read(&format!(
+            "{TOP}## C\nText.\n## Task: T\n```task\n{hints}```\n"
+        ))
+    };
+    assert_problems(with(8).warnings(), &[]);
+    assert_problems(with(9).warnings(), &[(19, "8 hints")]);
+}
+
+#[test]
 fn keep_takes_the_luck_out_of_a_power_loss() {
     let lesson = |keep: &str, fact: &str| {
         let script = format!(
