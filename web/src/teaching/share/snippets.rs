@@ -32,6 +32,8 @@ pub(super) fn folder_of(address: &str) -> Option<&str> {
     Some(page.trim_end_matches("index.html")).filter(|it| it.ends_with('/'))
 }
 
+/// Without a server, the address must name the single HTML file, because JupyterLab gives a page
+/// no access to other files.
 pub(super) fn notebook(address: &str, height: u32) -> String {
     format!("from IPython.display import IFrame; IFrame(\"{address}\", \"100%\", {height})")
 }
