@@ -45,6 +45,7 @@ fn shares_verb(one: &Command, other: &Command) -> bool {
         | (Lose(_) | LoseAfterEarlier(_), Lose(_) | LoseAfterEarlier(_))
         | (Pause(_), Pause(_))
         | (Wipe(_), Wipe(_))
+        | (Command::EditMembers { .. }, Command::EditMembers { .. })
         | (Command::Copy { .. }, Command::Copy { .. }) => true,
         _ => one == other,
     }

@@ -52,7 +52,7 @@ impl Remark {
                 }
             }
             Self::Proposed { zxid, is_gone } => phrase!(
-                "The write was proposed as {zxid}, and {fate}.", "这次写入的提案是 {zxid}，{fate}。";
+                "The request was proposed as {zxid}, and {fate}.", "这个请求的提案是 {zxid}，{fate}。";
                 zxid = z(zxid),
                 fate = match is_gone {
                     true => Text::new("is gone now", "现在已经丢失"),
