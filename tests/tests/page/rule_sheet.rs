@@ -106,6 +106,9 @@ fn the_list_the_glossary_and_the_search_lead_to_the_sheet(extent: Extent) {
             ],
         ) {
             let page = browser.open(&site.page(), "", from, &View::default()).await;
+            if link == "defects" {
+                page.press("gallery", "museum").await;
+            }
             page.press("rule-sheet", link).await;
             shows(&page, to, ".rules-sheet :focus").await;
             page.value("history.back()").await;

@@ -73,9 +73,9 @@ fn link_problem(page: &File, link: &str, all: &[File]) -> Option<String> {
         return None;
     }
     let (path, anchor) = link.split_once('#').unwrap_or((link, ""));
-    // The built manual opens a link to a lesson's file with a query in the page.
+    // The built manual opens a link to a lesson's or a unit's file with a query in the page.
     if let Some((file, _)) = path.split_once('?')
-        && file.contains("static/scenarios/")
+        && (file.contains("static/scenarios/") || file.contains("static/courses/"))
     {
         let Ok(lesson) = std::fs::read_to_string(root().join(resolve(&page.path, file))) else {
             return Some(format!("there is no file for {link}"));

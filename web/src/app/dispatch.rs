@@ -301,6 +301,11 @@ impl App {
         {
             return false;
         }
+        // The lab still shows the lesson that is being left, so another press of the clicker would
+        // only start loading anew.
+        if ui == Ui::Present && request.turns_page() && self.is_loading() {
+            return false;
+        }
         if (ui, request) == (Ui::Read, StoryRequest::FreePlay) {
             self.wanted = Some(Wanted::Task);
             return true;
@@ -327,6 +332,7 @@ impl App {
                 self.session.change(|lab| lab.jump_to_chapter(number));
                 self.begin_work();
             }
+            StoryEffect::PreviousLesson => self.open_previous_lesson(),
             StoryEffect::OpenList => self.open_overlay(Overlay::List),
             StoryEffect::Review => self.open_review(),
             StoryEffect::StartAgain => self.start_again(),

@@ -475,6 +475,7 @@ impl App {
             has_record: around.has_record,
             is_review: series == Series::Review,
             may_jump: self.may_jump(lab),
+            hides_text: kind == ScreenKind::Lecture && self.story.hides_text(),
             kind,
             chosen,
             sure,

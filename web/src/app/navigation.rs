@@ -32,6 +32,8 @@ pub(super) enum Wanted {
     Player,
     Chapter(String),
     Passage(String),
+    /// Its last chapter, for a lecturer who goes back from the lesson after it.
+    End,
     Task,
     Review,
     Tool(PageTool),
@@ -189,6 +191,9 @@ impl App {
         let is_recorded = self.is_recorded(&self.session.lab.borrow());
         match wanted {
             Wanted::Player => {}
+            Wanted::End => self
+                .session
+                .change(|lab| lab.jump_to_chapter(lab.chapter_titles().len())),
             Wanted::Tool(tool) => self.act(tool.opening().1),
             Wanted::Passage(id) | Wanted::Chapter(id) => self.go_to(format!("beat:{id}")),
             Wanted::Task
@@ -433,7 +438,12 @@ impl App {
                 self.wanted = Some(Wanted::Task);
             }
         }
-        if outcome.is_ok() && self.session.place.ui == Ui::Full {
+        let unit = outcome.as_ref().ok().and_then(|it| it.unit.as_ref());
+        if unit.is_some_and(|it| it.is_lecture()) {
+            // The class must not see the answers that the lecturer has given in the open lesson.
+            self.session.change(Lab::forget_answers);
+            self.show_view(Ui::Present);
+        } else if outcome.is_ok() && self.session.place.ui == Ui::Full {
             self.show_view(Ui::Story);
         }
         self.open_lesson(outcome);
@@ -446,11 +456,11 @@ impl App {
         };
         // For a unit, open the dialog that lists its lessons. Do not open it if the link names one of the lessons, if the page is
         // embedded (the dialog would steal the keyboard focus), or if it would cover the rules or warnings.
-        let shows_list = found
-            .unit
-            .as_ref()
-            .is_some_and(|it| it.course.part_in(&found.fragment).is_none())
-            && self.session.place.ui != Ui::Embed
+        // A lecture begins at once, because a clicker cannot close a dialog.
+        let shows_list = found.unit.as_ref().is_some_and(|it| {
+            it.course.part_in(&found.fragment).is_none()
+                && !(it.is_lecture() && self.session.place.ui == Ui::Present)
+        }) && self.session.place.ui != Ui::Embed
             && !matches!(self.history.overlay(), Some(Overlay::Rules(_)))
             && found.warnings.is_empty();
         // Answers that came from the reader's own record must not count for a teacher's unit.
@@ -482,6 +492,15 @@ impl App {
     pub(super) fn open_unit_part(&mut self, at: usize, fragment: &str) {
         if let Some(lesson) = self.unit.lesson(at) {
             self.begin_lesson(lesson, fragment);
+        }
+    }
+
+    pub(super) fn open_previous_lesson(&mut self) {
+        let shown = self.unit.shown(&self.session.lab.borrow());
+        if let Some(at) = shown.and_then(|it| it.at.checked_sub(1)) {
+            self.begin_visit();
+            self.open_unit_part(at, "");
+            self.wanted = Some(Wanted::End);
         }
     }
 

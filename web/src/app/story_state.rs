@@ -26,6 +26,8 @@ pub(super) struct StoryState {
     moved: bool,
     /// Whether the screen is blacked out in lecture mode.
     is_blank: bool,
+    /// Whether lecture mode leaves out the text. It stays so from one lesson to the next.
+    hides_text: bool,
     /// The focused button is about to disappear, so the main button must get the focus.
     refocus: Cell<bool>,
     had_focus: Cell<bool>,
@@ -47,6 +49,8 @@ pub(super) enum StoryEffect {
     Act(Action),
     /// Goes to the chapter with this number, past any open question.
     Jump(usize),
+    /// Goes to the last chapter of the lesson before this one, if a unit has one.
+    PreviousLesson,
     OpenList,
     Review,
     StartAgain,
@@ -71,6 +75,10 @@ impl StoryState {
 
     pub(super) const fn is_blank(&self) -> bool {
         self.is_blank
+    }
+
+    pub(super) const fn hides_text(&self) -> bool {
+        self.hides_text
     }
 
     pub(super) const fn end_blank(&mut self) {
@@ -149,6 +157,7 @@ impl StoryState {
         }
         let (kind, main) = (controls.kind, controls.buttons.main);
         let has_left = kind != ScreenKind::Card && lab.own_run().is_some();
+        let is_at_start = controls.story.number == 1 && controls.story.here && !controls.story.own;
         let way_back = match controls.activity {
             Activity::MapRun(_) => StoryRequest::Map,
             _ => StoryRequest::Lesson,
@@ -194,6 +203,13 @@ impl StoryState {
             StoryRequest::Blank => {
                 self.is_blank = !self.is_blank;
                 StoryEffect::Act(Action::Pause)
+            }
+            StoryRequest::Narration => {
+                self.hides_text ^= controls.buttons.offers(Button::Narration);
+                StoryEffect::Render
+            }
+            StoryRequest::Back | StoryRequest::Previous if controls.may_jump && is_at_start => {
+                StoryEffect::PreviousLesson
             }
             StoryRequest::AllLessons => StoryEffect::OpenList,
             StoryRequest::NextReview => StoryEffect::Review,

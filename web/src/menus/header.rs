@@ -3,6 +3,7 @@
 use web_sys::{Element, Node};
 use yew::prelude::*;
 use zablab_lab::Action;
+use zablab_lab::course::{BuiltInUnit, Lecture};
 use zablab_lab::navigation::Ui;
 use zablab_view::rules::Rule;
 use zablab_view::{Lang, Text};
@@ -33,6 +34,7 @@ crate::base::words::words! {
     FrontPage: "Front page", "首页";
     Practice: "Practice", "练习";
     Teachers: "For teachers", "教师工具";
+    Plans: "Lecture plans", "教案";
     Write: "Write a lesson", "编写课程";
     Lecture: "Lecture mode", "课堂投影";
     StartAgain: "Clear this lesson’s progress…", "清除本课进度……";
@@ -139,6 +141,14 @@ pub(crate) fn Header(props: &Props) -> Html {
         ),
         (None, None) => Html::default(),
     };
+    let plan = |lecture: Lecture| {
+        let to = Destination::Course(BuiltInUnit::Lecture(lecture));
+        html! {
+            <LinkTo {to} class="tool" {kind} id={lecture.id()}>
+                { lecture.title().get(lang).to_owned() }
+            </LinkTo>
+        }
+    };
     let rules = context.lesson.rules.as_ref();
     let offers_rules = run.is_some() && rules.is_some_and(|it| it.open.is_none());
     let show_rules = context.ask(Action::OpenRule(Some(Rule::Commit)));
@@ -230,6 +240,8 @@ pub(crate) fn Header(props: &Props) -> Html {
                                 >
                                     { exam::Word::PaperExam.get(lang) }
                                 </ExamButton>
+                                <p>{ Word::Plans.get(lang) }</p>
+                                { for Lecture::ALL.map(plan) }
                             </div>
                         </details>
                         <hr />

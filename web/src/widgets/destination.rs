@@ -19,7 +19,8 @@ pub enum Destination {
     BehindList,
     /// The bundled lesson with this id.
     Lesson(String),
-    /// All lessons of a bundled course or of the short route, opened as one sequence.
+    /// All lessons of a bundled course or of the short route, opened as one sequence. A lecture
+    /// plan opens in lecture mode.
     Course(BuiltInUnit),
     /// A step of the short route, at the place where the reader stopped in it.
     Route(RouteStep, Option<LastPlace>),
@@ -100,6 +101,9 @@ impl Destination {
                 .with(Key::Ui, "read")
                 .with_chapter(chapter.as_str()),
             Self::Task(lesson) => in_story(lesson).with(Key::Task, "on"),
+            Self::Course(unit @ BuiltInUnit::Lecture(_)) => {
+                named(Key::Course, unit.id()).with(Key::Ui, "present")
+            }
             Self::Course(unit) => named(Key::Course, unit.id()),
             Self::Route(RouteStep::Drill(kind), _) => named(Key::Practice, kind.name()),
             Self::Route(RouteStep::Lesson(index), place) => {

@@ -72,6 +72,8 @@ pub enum StoryRequest {
     Previous,
     /// In lecture mode, toggles the black screen.
     Blank,
+    /// In lecture mode, hides or shows the text, whose room goes to the picture.
+    Narration,
     /// For a run that shows a ZooKeeper defect, shows or hides the corrected run beside it.
     Compare,
     /// In an embedded page, returns to the starting position that the embedding site chose.
@@ -81,6 +83,10 @@ pub enum StoryRequest {
 impl StoryRequest {
     pub(crate) const fn changes_view(self) -> bool {
         matches!(self, Self::View(_))
+    }
+
+    pub(crate) const fn turns_page(self) -> bool {
+        matches!(self, Self::Next | Self::Back | Self::Previous)
     }
 
     pub(crate) const fn removes_its_button(self) -> bool {

@@ -37,6 +37,9 @@ impl Links<'_> {
         {
             // A link to a lesson's file with a query opens the lesson in the page.
             Some(format!("{up}../index.html?s={id}&amp;{query}"))
+        } else if path.starts_with("static/courses/") && anchor.starts_with('?') {
+            // Several units can share one introduction, so the query names the unit.
+            Some(format!("{up}../index.html{anchor}"))
         } else if let Some(page) = self.pages.iter().find(|it| it.source == path) {
             Some(format!("{up}{}.html{anchor}", page.name()))
         } else if let Some(example) = path.strip_prefix("static/examples/") {
@@ -153,6 +156,10 @@ mod tests {
             (
                 "../static/scenarios/g.html?ui=present#at=beat:h",
                 "../../index.html?s=g&amp;ui=present#at=beat:h",
+            ),
+            (
+                "../static/courses/i.html?ui=present&amp;course=j",
+                "../../index.html?ui=present&amp;course=j",
             ),
             ("gone.html", "gone.html"),
             ("https://rustup.rs", "https://rustup.rs"),

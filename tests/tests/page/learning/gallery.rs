@@ -334,6 +334,38 @@ fn the_unfolded_list_has_each_listed_lesson_once_except_the_variations() {
     });
 }
 
+sweep!(the_first_screen_has_both_halves_and_the_write_ahead_lesson_but_no_other_defect);
+fn the_first_screen_has_both_halves_and_the_write_ahead_lesson_but_no_other_defect(extent: Extent) {
+    const IN_SIGHT: &str = "[...document.querySelectorAll('.list-row[data-kind=scenario]')]
+        .filter(row => row.getBoundingClientRect().bottom <= innerHeight)
+        .map(row => row.dataset.id)";
+    in_browser(async |site, browser| {
+        for lang in extent.only(&[0], ["en", "zh-CN"]) {
+            // This is what a browser leaves of a screen of 1366 by 768 pixels.
+            let view = View::sized(1366, 650).lang(lang);
+            let page = browser.open(&site.page(), "", "lessons", &view).await;
+            page.wait_until(&is_open("gallery")).await;
+            let rows: Vec<String> =
+                serde_json::from_value(page.value(IN_SIGHT).await).expect("a list of ids");
+            for id in [
+                "leader-dies",
+                "one-write",
+                "ok-before-disk",
+                "where-a-write-lives",
+                "cold-and-hot-backup",
+            ] {
+                assert!(rows.iter().any(|it| it == id), "{id} in {lang}: {rows:?}");
+            }
+            let beside = ".course[data-id=persistence] [data-id=ok-before-disk]";
+            assert_eq!(page.count(beside).await, 1);
+            assert_eq!(page.count(".shelf a").await, 0);
+            page.press("gallery", "museum").await;
+            page.wait_until(&format!("!!{}", of("scenario", "early-ack")))
+                .await;
+        }
+    });
+}
+
 #[test]
 fn only_the_end_of_a_lesson_links_to_those_that_deepen_it() {
     in_browser(async |site, browser| {

@@ -1,5 +1,7 @@
 //! Lecture mode as a hall sees it, and as the lecturer steers it.
 
+use zablab_core::lab::Lab;
+use zablab_core::lab::course::Lecture;
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
@@ -7,6 +9,8 @@ use crate::assert_sound;
 use crate::learning::story::without_motion;
 
 const ESCAPE: &str = "\u{e00c}";
+const PAGE_UP: &str = "\u{e00e}";
+const PAGE_DOWN: &str = "\u{e00f}";
 const STORED: &str = "Object.entries(localStorage).filter(([key]) => /progress/.test(key)).join()";
 
 async fn wait_for_chapter(page: &Page, number: u32) {
@@ -37,6 +41,84 @@ fn a_lecturer_jumps_past_questions_and_leaves_the_progress_record_alone() {
         page.wait_until("!!document.querySelector('.stopbar')")
             .await;
         assert_eq!(page.value(STORED).await, before);
+    });
+}
+
+/// The number of the plan's lesson and of its chapter.
+async fn place(page: &Page) -> (usize, usize) {
+    const PLACE: &str = "[document.querySelector('.lecture-plan b').textContent,
+        document.querySelector('.lecture-chapters [aria-current]').dataset.id]
+        .map(it => parseInt(it))";
+    page.wait_until(
+        "document.documentElement.dataset.playback === 'paused'
+            && !document.querySelector('[data-kind=progress]')
+            && !!document.querySelector('.lecture-chapters [aria-current]')",
+    )
+    .await;
+    serde_json::from_value(page.value(PLACE).await).expect("two numbers")
+}
+
+/// Presses one key until the lecture is at `end`, and returns the places on the way.
+async fn click_to(page: &Page, key: &str, end: (usize, usize)) -> Vec<(usize, usize)> {
+    let mut places = vec![place(page).await];
+    while places.last() != Some(&end) {
+        assert!(places.len() < 400, "it stays at {:?}", places.last());
+        page.keys(key).await;
+        places.push(place(page).await);
+    }
+    places.dedup();
+    places
+}
+
+sweep!(a_clicker_leads_through_a_whole_plan_and_back_and_stores_nothing);
+fn a_clicker_leads_through_a_whole_plan_and_back_and_stores_nothing(extent: Extent) {
+    in_browser(async |site, browser| {
+        for lecture in extent.only(&[2], Lecture::ALL) {
+            let mut chapters = Vec::new();
+            for (part, id) in (1..).zip(lecture.lesson_ids()) {
+                let count = Lab::open_story(Some(id)).chapter_titles().len();
+                chapters.extend((1..=count).map(|number| (part, number)));
+            }
+            let query = format!("course={}&ui=present", lecture.id());
+            let view = without_motion(View::sized(1366, 768));
+            let page = browser.open(&site.page(), &query, "", &view).await;
+            let before = page.value(STORED).await;
+            for key in [PAGE_DOWN, PAGE_UP] {
+                let end = chapters[chapters.len() - 1];
+                assert_eq!(click_to(&page, key, end).await, chapters);
+                assert_sound(&page, &site).await;
+                chapters.reverse();
+            }
+            assert_eq!(page.value(STORED).await, before);
+        }
+    });
+}
+
+#[test]
+fn the_menu_and_the_search_open_a_plan_whose_text_one_key_hides() {
+    const STAGE: &str = "document.querySelector('.lecture .pictures').clientHeight";
+    in_browser(async |site, browser| {
+        let view = without_motion(View::sized(1366, 768));
+        for (fragment, kind) in [("", "tool"), ("search=lecture%20plan", "gallery")] {
+            let page = browser.open(&site.page(), "", fragment, &view).await;
+            match kind {
+                "tool" => page.press(kind, "lecture-backup").await,
+                _ => page.click(".list-results [data-id=lecture-backup]").await,
+            }
+            assert_eq!(place(&page).await, (1, 1));
+            let height = page.value(STAGE).await;
+            page.keys("n").await;
+            page.wait_until(&format!("{STAGE} > {height} + 80")).await;
+            page.press("popover", "plan").await;
+            page.press("hall-lesson", "2").await;
+            page.wait_until("location.hash.includes('part=2')").await;
+            assert_eq!(page.count(".lecture .prose").await, 0);
+            assert_sound(&page, &site).await;
+            page.press("hall", "narration").await;
+            page.wait_until("!!document.querySelector('.lecture .prose')")
+                .await;
+            page.go("about:blank").await;
+        }
     });
 }
 

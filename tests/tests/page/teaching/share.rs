@@ -314,6 +314,8 @@ fn help_links_to_the_manual_and_the_download_beside_the_page(extent: Extent) {
                 "the plan does not open {lesson}"
             );
         }
+        let plans = "a[href^='../../../index.html?ui=present&course=lecture-']";
+        assert_eq!(page.count(plans).await, 3);
 
         for (old, new) in extent.only(
             &[2],

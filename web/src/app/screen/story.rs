@@ -103,9 +103,12 @@ pub(in crate::app) fn story_view(
     // The editor's preview has half of the window, and two stages need the whole width.
     let width = session.room.width / if editing.is_open() { 2 } else { 1 };
     let width = width - u32::from(context.lesson.has_rules_column) * rules::COLUMN_WIDTH;
-    let is_long = beside.is_none() && story::has_long_text(lang, story, context.ui == Ui::Present);
+    let has_text = !controls.hides_text;
+    let is_long = has_text
+        && beside.is_none()
+        && story::has_long_text(lang, story, context.ui == Ui::Present);
     let is_text_beside =
-        task.is_none() && story::is_text_beside(width, session.room.height, is_long);
+        has_text && task.is_none() && story::is_text_beside(width, session.room.height, is_long);
     let strip = lab
         .write_strip()
         .filter(|_| lab.experiment().is_none())

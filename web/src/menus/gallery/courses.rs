@@ -2,10 +2,8 @@
 
 use yew::prelude::*;
 use zablab_book::onward::{route_length, route_name};
-use zablab_book::site::catalogue::{
-    about, courses, lessons_and_minutes, lessons_of, revise, revision_name,
-};
-use zablab_lab::course::{BuiltInUnit, recommended};
+use zablab_book::site::catalogue::{about, lessons_and_minutes, lessons_of, revise, revision_name};
+use zablab_lab::course::{BuiltInUnit, Lecture, WRITE_AHEAD, recommended};
 use zablab_lab::progress::RouteStep;
 use zablab_lab::{Card, Group};
 use zablab_view::Lang;
@@ -21,6 +19,15 @@ use crate::widgets::context::{PageContext, set_to, use_page_context};
 use crate::widgets::destination::{Destination, LinkTo};
 use crate::widgets::icon::Icon;
 use crate::widgets::progress::in_next_frame;
+
+/// The first row of three shows both halves of the subject: replication, and what disks keep.
+const COURSES: [Group; 5] = [
+    Group::Start,
+    Group::Zab,
+    Group::Persistence,
+    Group::Using,
+    Group::Operations,
+];
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -79,8 +86,7 @@ pub(super) fn Courses(props: &Props) -> Html {
                 <>
                     <span class="list-number">
                         if is_done {
-                            { Icon::Tick.at(14) }
-                            <span class="sr">{ Word::Done.get(lang) }</span>
+                            { tick(lang) }
                         } else {
                             { at + 1 }
                         }
@@ -127,6 +133,9 @@ pub(super) fn Courses(props: &Props) -> Html {
                     { progress(lang, &lessons) }
                 </div>
                 if is_unfolded {
+                    if group == Group::Persistence {
+                        { for write_ahead(&context, shown) }
+                    }
                     <ol>{ for lessons.iter().enumerate().map(line) }</ol>
                     { practice::after_course(&context, group) }
                     if group == Group::Zab {
@@ -146,7 +155,44 @@ pub(super) fn Courses(props: &Props) -> Html {
             </section>
         }
     };
-    courses().map(course).collect()
+    // Each half has the name of its lecture. A single column has no halves.
+    let half = |lecture: Lecture| html! { <p class="list-half">{ lecture.title().get(lang) }</p> };
+    html! {
+        <>
+            if !folds {
+                { for [Lecture::Failover, Lecture::Backup].map(half) }
+            }
+            { for COURSES.map(course) }
+        </>
+    }
+}
+
+/// The row has no number, because the lesson is no part of the course.
+fn write_ahead(context: &PageContext, shown: Option<&str>) -> Option<Html> {
+    let (lang, card) = (context.lang, bundled::card(WRITE_AHEAD)?);
+    let is_done = context.progress.is_finished(&card.id);
+    let inside = html! {
+        <>
+            <span class="list-number">
+                if is_done {
+                    { tick(lang) }
+                } else {
+                    { Icon::Compare.at(18) }
+                }
+            </span>
+            <span class="list-names">
+                <b>{ Word::WriteAhead.get(lang) }</b>
+                <small>{ card.title.get(lang) }</small>
+            </span>
+        </>
+    };
+    let class = classes!("beside-course", is_done.then_some("done"));
+    let to = Destination::Lesson(card.id.clone());
+    Some(row(context, &card, to, shown, class, inside))
+}
+
+fn tick(lang: Lang) -> Html {
+    html! { <>{ Icon::Tick.at(14) }<span class="sr">{ Word::Done.get(lang) }</span></> }
 }
 
 /// A progress bar with one segment per lesson, and a text that gives the same progress in words.
@@ -165,7 +211,7 @@ fn progress(lang: Lang, lessons: &[(&Card, bool)]) -> Html {
     }
 }
 
-/// The short route, and a link to each course, because most lie below the first screen.
+/// The short route, and a link to each course, because some lie below the first screen.
 pub(super) fn shortcuts(context: &PageContext, cards: &[Card]) -> Html {
     let (lang, route) = (context.lang, BuiltInUnit::Route);
     let (all, open) = (
@@ -184,7 +230,7 @@ pub(super) fn shortcuts(context: &PageContext, cards: &[Card]) -> Html {
                 class="link"
                 {onclick}
                 data-kind="gallery"
-                data-id={format!("to-course-{}", nth + 1)}
+                data-id={format!("to-course-{}", group as u8 + 1)}
             >
                 { group.title().get(lang) }
             </button>
@@ -204,7 +250,7 @@ pub(super) fn shortcuts(context: &PageContext, cards: &[Card]) -> Html {
                 </span>
                 { Icon::Next.html() }
             </LinkTo>
-            <div class="list-shortcuts">{ for courses().enumerate().map(link) }</div>
+            <div class="list-shortcuts">{ for COURSES.into_iter().enumerate().map(link) }</div>
         </div>
     }
 }

@@ -28,6 +28,7 @@ crate::base::words::words! {
     OwnLesson: "Your own lesson", "自己的课程";
     OwnLessonLine: "A lesson is one Markdown file. Choose its images too, and for a unit its lessons.", "一个 Markdown 文件就是一课。请同时选中它的图片；打开单元时还要选中其中的课程。";
     OpenFile: "Open a lesson file…", "打开课程文件……";
+    WriteAhead: "The write-ahead rule, on and off", "预写日志：有它和没有它";
     Try: "Try it", "试一试";
 }
 
@@ -39,6 +40,9 @@ crate::base::words::phrases! {
     best_of(shown: usize, all: usize): "The best {shown} of {all} lessons", "共 {all} 课，显示最相关的 {shown} 课";
     /// The number of results, and the words that were not found.
     none_has(results: &str, words: &str): "{results}. None has “{words}”.", "{results}。没有找到“{words}”。";
+    about_lecture(lessons: usize, minutes: u32):
+        "Lecture plan for {minutes} min. A clicker leads through its {lessons} lessons.",
+        "教案，{minutes} 分钟。共 {lessons} 课，用翻页笔即可从头放到尾。";
     missed(number: usize): "{number} missed", "错 {number} 题";
     long(minutes: u32): "{minutes} min", "{minutes} 分钟";
     /// Says under which course lesson a search result is listed.

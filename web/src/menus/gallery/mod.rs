@@ -26,6 +26,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_book::rules::Sought;
 use zablab_book::site::catalogue::{errors_title, questions_title};
+use zablab_lab::course::Lecture;
 use zablab_lab::navigation::Overlay;
 use zablab_lab::practice::is_sought;
 use zablab_lab::search::{PageTool, PastedLog, QUERY_MAX, seeks_teaching};
@@ -124,14 +125,17 @@ pub(crate) fn Gallery(props: &Props) -> Html {
         on_search.emit(if is_log { String::new() } else { text.clone() });
         log.set(is_log.then(|| Log::Waiting(Rc::new(PastedLog::new(&text)))));
     });
-    let found = results::use_search(&query, index);
+    let lectures = Lecture::sought(&query);
+    // No lesson is about lectures, so any that is found merely shares a word with the query.
+    let found = results::use_search(&query, index).filter(|_| lectures.is_empty());
     let seeks_practice = is_sought(&query);
     let tools = PageTool::sought(&query);
     let seeks_teaching = seeks_teaching(&query);
     let has_results = found.as_deref().is_some_and(results::has_results);
     let rule = Sought::by(&query);
     let seeks_rule = rule.is_some_and(|it| it.is_certain || !has_results);
-    let seeks_more = seeks_rule || seeks_practice || seeks_teaching || !tools.is_empty();
+    let has_tools = !(tools.is_empty() && lectures.is_empty());
+    let seeks_more = seeks_rule || seeks_practice || seeks_teaching || has_tools;
     let has_verdict = found.is_some() && !seeks_more;
     let status = match (index.status(lang), findings, &found) {
         (Some(status), ..) if has_verdict || is_waiting => status.to_owned(),
@@ -165,8 +169,8 @@ pub(crate) fn Gallery(props: &Props) -> Html {
                 if let Some(findings) = findings {
                     { log::others(lang, findings, &query, &props.on_search) }
                 }
-                if !tools.is_empty() {
-                    { results::tools(&context, &tools) }
+                if has_tools {
+                    { results::tools(lang, &tools, &lectures) }
                 }
                 if seeks_teaching {
                     { teaching::results(lang) }

@@ -4,13 +4,16 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 use zablab_book::rules::Sought;
+use zablab_lab::course::{BuiltInUnit, Lecture};
 use zablab_lab::practice::is_sought;
 use zablab_lab::search::{Hit, PageTool, Quote, SearchResults};
 use zablab_lab::{Card, CommonQuestion};
 use zablab_view::Lang;
 
 use super::answers::answer;
-use super::gallery_words::{best_of, further_from, in_course, lessons, none_has, nothing};
+use super::gallery_words::{
+    about_lecture, best_of, further_from, in_course, lessons, none_has, nothing,
+};
 use super::index::{IndexState, with_index};
 use super::row::{minutes, names, row};
 use super::rules;
@@ -56,6 +59,7 @@ fn find(query: &str) -> SearchResults {
 /// Where the best result leads.
 pub(super) fn first(query: &str, lang: Lang) -> Option<Destination> {
     let tool = PageTool::sought(query).into_iter().next();
+    let lecture = Lecture::sought(query).into_iter().next();
     let rule = Sought::by(query);
     let best = || {
         let found = find(query.trim());
@@ -73,6 +77,7 @@ pub(super) fn first(query: &str, lang: Lang) -> Option<Destination> {
         })
     };
     (tool.map(Destination::Tool))
+        .or_else(|| Some(Destination::Course(BuiltInUnit::Lecture(lecture?))))
         .or_else(|| is_sought(query).then_some(Destination::Practice(None)))
         .or_else(|| rule.filter(|it| it.is_certain).map(rules::destination))
         .or_else(best)
@@ -243,8 +248,12 @@ fn place(lang: Lang, card: &Card) -> String {
     }
 }
 
-pub(super) fn tools(context: &PageContext, tools: &[PageTool]) -> Html {
-    let lang = context.lang;
+pub(super) fn tools(lang: Lang, tools: &[PageTool], lectures: &[Lecture]) -> Html {
+    let plan = |&lecture: &Lecture| {
+        let to = Destination::Course(BuiltInUnit::Lecture(lecture));
+        let about = about_lecture(lang, lecture.lesson_ids().len(), lecture.minutes());
+        tool_row(to, lecture.id(), lecture.title().get(lang), &about)
+    };
     let line = |tool: &PageTool| {
         let (title, about) = (tool.title(), tool.about());
         tool_row(
@@ -256,7 +265,7 @@ pub(super) fn tools(context: &PageContext, tools: &[PageTool]) -> Html {
     };
     html! {
         <div class="list-results">
-            <ol>{ for tools.iter().map(line) }</ol>
+            <ol>{ for tools.iter().map(line).chain(lectures.iter().map(plan)) }</ol>
         </div>
     }
 }

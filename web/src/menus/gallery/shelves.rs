@@ -3,6 +3,7 @@
 use yew::prelude::*;
 use zablab_book::rules::{DEFECTS, defects_by_rule};
 use zablab_book::site::catalogue::{SHELVES, about, on_shelf};
+use zablab_lab::course::WRITE_AHEAD;
 use zablab_lab::{Card, Group};
 use zablab_view::Lang;
 
@@ -13,21 +14,19 @@ use crate::widgets::destination::Destination;
 use crate::widgets::icon::Icon;
 
 pub(super) fn shelves(lang: Lang, cards: &[Card], shown: Option<&str>) -> Html {
-    let shelf = |group: &Group| {
-        let cards: Vec<Card> = on_shelf(cards, *group).cloned().collect();
+    let shelf = |&group: &Group| {
+        let cards = on_shelf(cards, group).filter(|it| it.id != WRITE_AHEAD);
+        let cards: Vec<Card> = cards.cloned().collect();
         let count = lessons(lang, cards.len());
         html! {
             <section class="shelf">
-                <Fold id={group.id()} {cards} shown={shown.map(str::to_owned)}>
+                <Fold {group} {cards} shown={shown.map(str::to_owned)}>
                     <span class="list-names">
                         <b>{ group.title().get(lang) }</b>
-                        <small>{ about(lang, *group) }</small>
+                        <small>{ about(lang, group) }</small>
                     </span>
                     <span class="list-minutes">{ count }</span>
                 </Fold>
-                if *group == Group::Museum {
-                    { super::rules::link("defects", DEFECTS, defects_by_rule(lang)) }
-                }
             </section>
         }
     };
@@ -36,7 +35,7 @@ pub(super) fn shelves(lang: Lang, cards: &[Card], shown: Option<&str>) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct Props {
-    id: AttrValue,
+    group: Group,
     cards: Vec<Card>,
     shown: Option<String>,
     children: Html,
@@ -63,12 +62,15 @@ fn Fold(props: &Props) -> Html {
                 onclick={toggle(&is_unfolded)}
                 aria-expanded={is_unfolded.to_string()}
                 data-kind="gallery"
-                data-id={&props.id}
+                data-id={props.group.id()}
             >
                 { props.children.clone() }
                 { Icon::Down.at(14) }
             </button>
             if *is_unfolded {
+                if props.group == Group::Museum {
+                    { super::rules::link("defects", DEFECTS, defects_by_rule(context.lang)) }
+                }
                 <ul class="list-unfolded">{ for props.cards.iter().map(line) }</ul>
             }
         </>

@@ -48,6 +48,10 @@ impl LoadedUnit {
         self.built_in == Some(BuiltInUnit::Route) && self.is_recorded()
     }
 
+    pub(crate) const fn is_lecture(&self) -> bool {
+        matches!(self.built_in, Some(BuiltInUnit::Lecture(_)))
+    }
+
     pub(crate) fn drills(&self) -> &'static [PracticeKind] {
         self.built_in.map_or(&[], BuiltInUnit::drills)
     }
@@ -57,6 +61,10 @@ impl LoadedUnit {
     }
 
     fn first_unfinished(&self) -> Option<usize> {
+        // A class begins at the beginning, whatever its lecturer has finished.
+        if self.is_lecture() {
+            return None;
+        }
         if self.is_recorded() {
             let record = progress::read(&bundled::library().cards());
             return match record.progress().next_step() {

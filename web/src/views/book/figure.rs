@@ -154,6 +154,7 @@ pub(crate) fn LiveFigure(props: &Props) -> Html {
         has_record: false,
         is_review: false,
         may_jump: false,
+        hides_text: false,
         chosen: None,
         sure: None,
         lab: handle,

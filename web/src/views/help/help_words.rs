@@ -22,6 +22,10 @@ crate::base::words::words! {
     Keys: "Keys", "按键";
     LectureStage: "On the stage, ↑ and ↓ choose an item, and Enter opens its menu.",
         "焦点在画面上时，用 ↑ 和 ↓ 选择对象，按 Enter 打开它的菜单。";
+    HeadKeys: "On the replay head of the storage view, ← and → move by one record, PageUp and \
+        PageDown by one file, and Home and End to the ends of the log. Esc ends the trial.",
+        "焦点在存储视角的重放位置上时，← 和 → 移动一条记录，PageUp 和 PageDown 移动一个文件，\
+        Home 和 End 移到日志的两端，Esc 结束试重放。";
     KeysNote: "They work when the focus is on this page and not in a text field.", "焦点在本页面上、且不在输入框中时有效。";
     About: "What this is, and what it is not", "它是什么，不是什么";
     Stage: "The picture of a story", "故事中的画面";

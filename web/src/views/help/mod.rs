@@ -7,6 +7,7 @@ mod links;
 pub(crate) mod shortcuts;
 
 use yew::prelude::*;
+use zablab_lab::navigation::Ui;
 
 use self::help_words::{ABOUT, STAGE, Word};
 use crate::views::help::shortcuts::keys;
@@ -39,6 +40,12 @@ pub(crate) fn Help(props: &Props) -> Html {
         <span onclick={callback!([node], move |_: MouseEvent| close(&node))}>
             <LinkTo {to} kind="glossary" id="help">{ Word::Glossary.get(lang) }</LinkTo>
         </span>
+    };
+    // In a lecture, the keys of the replay head belong to the clicker.
+    let on_stage = match context.ui {
+        Ui::Present => Some(Word::LectureStage),
+        Ui::Read | Ui::Min => None,
+        _ => Some(Word::HeadKeys),
     };
     let explained = |parts: &[[Word; 2]]| {
         html! {
@@ -90,8 +97,8 @@ pub(crate) fn Help(props: &Props) -> Html {
                         <section class="keysof">
                             <h3>{ Word::Keys.get(lang) }</h3>
                             <p class="hnote">{ Word::KeysNote.get(lang) }</p>
-                            if context.ui == zablab_lab::navigation::Ui::Present {
-                                <p class="hnote">{ Word::LectureStage.get(lang) }</p>
+                            if let Some(note) = on_stage {
+                                <p class="hnote">{ note.get(lang) }</p>
                             }
                             <table>
                                 <tbody>

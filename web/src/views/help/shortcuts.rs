@@ -194,6 +194,8 @@ keys! {
     /// the screen.
     LECTURE:
     Plain ["ArrowRight", " ", "PageDown"], "→, Space, PageDown" => Shortcut::Story(StoryRequest::Next), "next; show the answer; next lesson", "继续；显示答案；下一课";
+    Plain ["n", "N"], "N" => Shortcut::Story(StoryRequest::Narration),
+        "hide or show the text; the picture takes its room", "隐藏或显示讲解；隐藏后画面更大";
     Any ["."], "., B" => Shortcut::Story(StoryRequest::Blank), "black screen; while a question is open, B is an answer", "黑屏；提问时 B 用于选择答案";
     Plain ["End"], "End" => Shortcut::Story(StoryRequest::Finish),
         "skip to the result; in a live ensemble, to now", "直接看结果；在实时集群中跳到现在";

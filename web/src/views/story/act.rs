@@ -33,6 +33,8 @@ pub(crate) struct Controls {
     pub(crate) is_review: bool,
     /// Whether a lecturer can go to any chapter.
     pub(crate) may_jump: bool,
+    /// Whether a lecturer has hidden the text.
+    pub(crate) hides_text: bool,
     /// The index of the selected answer in the lesson's file.
     pub(crate) chosen: Option<usize>,
     /// How sure the reader is of it, from 0 for a guess to 2.

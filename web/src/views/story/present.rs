@@ -2,12 +2,13 @@
 //!
 //! The lesson and its questions are the same as for a single reader, but the whole audience answers and the speaker
 //! advances. The text has a fixed number of lines, and a longer one continues on the next press.
-//! Only an answer to "Why?" takes further lines from the picture.
+//! Only an answer to "Why?" takes further lines from the picture. A speaker who needs no text hides
+//! it, and the picture gets its room.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
-use zablab_lab::{Activity, Button, Lab, Question};
+use zablab_lab::{Activity, Button, Lab, Question, StoryView};
 use zablab_view::{Lang, Text};
 
 use super::scrolling::ScrollingText;
@@ -20,6 +21,9 @@ use crate::widgets::lesson_context::LessonContext;
 use crate::widgets::popover::{Item, Popover};
 use crate::widgets::progress::in_next_frame;
 use crate::widgets::requests::StoryRequest;
+
+/// In a narrower window, the footer has no room for the key that hides the text.
+const THIRD_KEY_FROM: u32 = 1000;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -36,28 +40,19 @@ pub(crate) fn Present(props: &Props) -> Html {
     let (lang, lesson, story) = (context.lang, &context.lesson, &controls.story);
     let head = match &story.question {
         Some(question) => question.stem.get(lang),
+        None if controls.hides_text => heading(story).get(lang),
         None if read::needs_remember(lang, story) => Word::Remember.get(lang),
         None => story.title.get(lang),
     };
     let title = html! { <h1 lang={lesson.lang_tag(lang)}>{ lesson.texts.line(head) }</h1> };
-    // A reply that comes at a later chapter has to leave that chapter's new text in sight.
-    let is_replaced = read::answered(story).is_some_and(|(question, _)| question.then.is_empty());
     html! {
         <>
             <main class="page lecture" data-kind={end(story)}>
                 <div class="read" onclick={release_focus} data-kind="caption" data-id="story">
                     { phases::over_title(&context, controls, title) }
-                    <ScrollingText
-                        lang={read::text_lang(lang, lesson, story)}
-                        moment={read::moment(story)}
-                    >
-                        <div class={classes!(is_replaced.then_some("replaced"))}>
-                            { read::chapter(lang, lesson, story) }
-                        </div>
-                        if let Some((question, given)) = read::answered(story) {
-                            <div class="reply">{ read::reply(lang, lesson, question, given) }</div>
-                        }
-                    </ScrollingText>
+                    if !controls.hides_text {
+                        { text(lang, lesson, story) }
+                    }
                 </div>
                 { props.pictures.clone() }
                 if let Some(question) = &story.question {
@@ -69,6 +64,32 @@ pub(crate) fn Present(props: &Props) -> Html {
             }
             { lecture_keys(&context, controls, props.help, props.is_blank) }
         </>
+    }
+}
+
+/// Without the text, only its heading can say what a chapter is about. The first one introduces the
+/// lesson.
+fn heading(story: &StoryView) -> &Text {
+    let name = story
+        .chapters
+        .get(story.number.wrapping_sub(1))
+        .map(|it| &it.name);
+    name.filter(|it| story.number > 1 && !story.own && !it.is_empty())
+        .unwrap_or(&story.title)
+}
+
+fn text(lang: Lang, lesson: &LessonContext, story: &StoryView) -> Html {
+    // A reply that comes at a later chapter has to leave that chapter's new text in sight.
+    let is_replaced = read::answered(story).is_some_and(|(question, _)| question.then.is_empty());
+    html! {
+        <ScrollingText lang={read::text_lang(lang, lesson, story)} moment={read::moment(story)}>
+            <div class={classes!(is_replaced.then_some("replaced"))}>
+                { read::chapter(lang, lesson, story) }
+            </div>
+            if let Some((question, given)) = read::answered(story) {
+                <div class="reply">{ read::reply(lang, lesson, question, given) }</div>
+            }
+        </ScrollingText>
     }
 }
 
@@ -114,7 +135,8 @@ fn release_focus(event: MouseEvent) {
     }
 }
 
-/// The footer: Undo, a dot for each action, the two main keys, and a menu with the other keys.
+/// The footer: the place in a unit, Undo, a dot for each action, the main keys, and a menu with the
+/// other keys.
 pub(crate) fn lecture_keys(
     context: &PageContext,
     controls: &Controls,
@@ -138,6 +160,8 @@ pub(crate) fn lecture_keys(
             Button::Pause => ("K", Word::LecturePause),
             Button::Finish if controls.buttons.has_transport() => ("End", Word::LectureFinish),
             Button::Finish | Button::BackToNow => ("End", Word::LectureNow),
+            Button::Narration if controls.hides_text => ("N", Word::ShowText),
+            Button::Narration => ("N", Word::HideText),
             Button::Blank => (".", Word::LectureBlank),
             Button::LeaveLecture => ("Esc", Word::LeaveLecture),
             _ => ("K", Word::LecturePlay),
@@ -170,8 +194,12 @@ pub(crate) fn lecture_keys(
         .into_iter()
         .find(|it| *it != buttons.main && buttons.offers(*it));
     let keys = buttons.all().enumerate().filter(|it| it.1 != Button::Undo);
-    let (shown, others): (Vec<_>, Vec<_>) =
-        keys.partition(|(at, it)| *at == 0 || Some(*it) == second || buttons.returns.contains(it));
+    // The speaker's own actions need the room that the footer has to spare in a lesson.
+    let has_room = !buttons.has_transport() && buttons.returns.is_empty();
+    let third = (has_room && context.width >= THIRD_KEY_FROM).then_some(Button::Narration);
+    let (shown, others): (Vec<_>, Vec<_>) = keys.partition(|(at, it)| {
+        *at == 0 || [second, third].contains(&Some(*it)) || buttons.returns.contains(it)
+    });
     let other = |entry: (usize, Button)| {
         let (key, word, face) = describe(entry);
         html! {
@@ -182,6 +210,9 @@ pub(crate) fn lecture_keys(
     };
     html! {
         <footer class="lecture-keys" onclick={release_focus}>
+            if let Some(unit) = context.lesson.unit.as_ref().filter(|_| has_room) {
+                { unit.menu(lang, &controls.on_story) }
+            }
             if buttons.offers(Button::Undo) {
                 { controls.button(context, Button::Undo, "link") }
             }

@@ -51,6 +51,8 @@ crate::base::words::words! {
     LectureNow: "to now", "跳到现在";
     LectureNextLesson: "next lesson", "下一课";
     LectureKeys: "More keys", "更多按键";
+    HideText: "hide the text", "隐藏讲解";
+    ShowText: "show the text", "显示讲解";
     LectureBlank: "black screen", "黑屏";
     ShowAgain: "The screen is black. Press any key to show it again.", "已黑屏，按任意键恢复。";
     LeaveLecture: "leave", "退出";

@@ -16,6 +16,7 @@ use crate::widgets::context::{PageContext, set_to, use_page_context};
 use crate::widgets::destination::in_this_tab;
 use crate::widgets::icon::Icon;
 use crate::widgets::lesson_context::LessonContext;
+use crate::widgets::popover::{Item, Popover};
 use crate::widgets::requests::StoryRequest;
 use crate::widgets::sheet::{self, Sheet, use_sheet};
 
@@ -86,6 +87,30 @@ impl InUnit {
                 <span lang={self.unit.lang_tag(lang)}>{ course.title.get(lang) }</span>
                 <b>{ format!("{number}/{all}") }</b>
             </button>
+        }
+    }
+
+    /// The lessons for lecture mode. Unlike the dialog, it shows the hall no score.
+    pub(super) fn menu(&self, lang: Lang, on_story: &Callback<StoryRequest>) -> Html {
+        let (course, text_lang) = (&self.unit.course, &self.unit.lang_tag(lang));
+        let (title, place) = (
+            course.title.get(lang),
+            format!("{}/{}", self.at + 1, course.parts.len()),
+        );
+        let face = html! { <><span lang={text_lang}>{ title }</span>{ " " }<b>{ &place }</b></> };
+        let item = |(at, part): (usize, &UnitEntry)| {
+            let number = AttrValue::from((at + 1).to_string());
+            let onclick = on_story.reform(move |_| StoryRequest::Part(at));
+            html! {
+                <Item kind="hall-lesson" id={&number} note={&number} on={at == self.at} {onclick}>
+                    <span lang={text_lang}>{ part.title.get(lang) }</span>
+                </Item>
+            }
+        };
+        html! {
+            <Popover id="plan" label={format!("{title} {place}")} {face} class="lecture-plan">
+                { for course.parts.iter().enumerate().map(item) }
+            </Popover>
         }
     }
 }

@@ -53,6 +53,8 @@ pub enum Button {
     StartAgain,
     Home,
     FullView,
+    /// Hides or shows the text of a lecture.
+    Narration,
     Blank,
     LeaveLecture,
 }
@@ -403,7 +405,7 @@ impl Screen<'_> {
                 (Button::StepBack, story.moves.can_go_back),
                 (play_or_pause(is_playing), is_playing || is_between),
             ]),
-            views: LECTURE_VIEWS.to_vec(),
+            views: [&[Button::Narration][..], &LECTURE_VIEWS].concat(),
             disabled: those(&[(Button::Continue, story.is_end)]),
         }
     }

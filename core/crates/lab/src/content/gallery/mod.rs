@@ -15,6 +15,10 @@ pub use self::experiment::ExperimentCard;
 pub use self::library::{Library, USUAL_SCENARIO};
 pub use crate::content::group::Group;
 
+/// The lesson on the write-ahead rule. It belongs to the defects, but persistence rests on that
+/// rule, so the list and the search treat it like a lesson of that course.
+pub const WRITE_AHEAD: &str = "ok-before-disk";
+
 /// A scenario in the gallery.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Card {

@@ -7,7 +7,7 @@ use super::query::{Form, PartSet, Query, QueryTerm};
 use super::quote::Quote;
 use super::sentences::{LessonText, Source};
 use super::words::plain;
-use crate::content::gallery::{Card, Group};
+use crate::content::gallery::{Card, Group, WRITE_AHEAD};
 use zablab_store::base::Text;
 
 /// The weights of a match in the lesson's title, in the textbook terms below the title, in the author's extra search words, and
@@ -78,6 +78,7 @@ impl LessonWords {
         Self {
             id: card.id.clone(),
             preference: match card.group {
+                _ if card.id == WRITE_AHEAD => 6,
                 Group::Using | Group::Zab | Group::Persistence | Group::Operations => 6,
                 Group::Start => 5,
                 Group::Museum | Group::Sandbox => 3,

@@ -31,7 +31,7 @@ leader;master,primary,主节点,领导者,领导,老大
 follower;slave,secondary,从节点,跟随者,追随者
 observer;观察者
 epoch;纪元
-transaction log,事务日志;txlog,txnlog,wal,journal
+transaction log,事务日志;txlog,txnlog,journal
 watch,watcher,监听;listener,监视,监控节点
 disk,磁盘;drive,ssd,硬盘
 写满,满;

@@ -1,8 +1,9 @@
-//! The units that come with ZabLab: each course, and the short route across three of them.
+//! The units that come with ZabLab: each course, the short route across three of them, and the
+//! lecture plans.
 
 use zablab_store::base::{Lang, Text};
 
-use super::lessons_of;
+use super::{Lecture, lessons_of};
 use crate::content::gallery::{Card, Group};
 use crate::content::lesson::{LessonFiles, escaped};
 use crate::teaching::practice::PracticeKind;
@@ -13,6 +14,7 @@ pub enum BuiltInUnit {
     Course(Group),
     /// The short route from a write to a recovery.
     Route,
+    Lecture(Lecture),
 }
 
 impl BuiltInUnit {
@@ -31,13 +33,17 @@ impl BuiltInUnit {
 
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         let courses = Group::ALL.into_iter().filter(|group| group.is_course());
-        courses.map(Self::Course).chain([Self::Route])
+        let others = [Self::Route]
+            .into_iter()
+            .chain(Lecture::ALL.map(Self::Lecture));
+        courses.map(Self::Course).chain(others)
     }
 
     pub const fn id(self) -> &'static str {
         match self {
             Self::Course(group) => group.id(),
             Self::Route => "recovery",
+            Self::Lecture(lecture) => lecture.id(),
         }
     }
 
@@ -45,21 +51,24 @@ impl BuiltInUnit {
         match self {
             Self::Course(group) => group.title(),
             Self::Route => text!("From a write to a recovery", "从写入到恢复"),
+            Self::Lecture(lecture) => lecture.title(),
         }
     }
 
     pub fn lessons(self, cards: &[Card]) -> Vec<&Card> {
         let card = |id: &&str| cards.iter().find(|card| card.id == *id);
-        match self {
-            Self::Course(group) => lessons_of(cards, group).collect(),
-            Self::Route => Self::ROUTE_LESSONS.iter().filter_map(card).collect(),
-        }
+        let ids = match self {
+            Self::Course(group) => return lessons_of(cards, group).collect(),
+            Self::Route => &Self::ROUTE_LESSONS,
+            Self::Lecture(lecture) => lecture.lesson_ids(),
+        };
+        ids.iter().filter_map(card).collect()
     }
 
     /// The practice that follows the last lesson. It does not count for the score.
     pub const fn drills(self) -> &'static [PracticeKind] {
         match self {
-            Self::Course(_) => &[],
+            Self::Course(_) | Self::Lecture(_) => &[],
             Self::Route => &[PracticeKind::Sync, PracticeKind::Restart],
         }
     }
@@ -102,6 +111,7 @@ impl BuiltInUnit {
             Self::Course(Group::Operations) => both!("operations"),
             Self::Course(_) => return None,
             Self::Route => both!("recovery"),
+            Self::Lecture(_) => both!("lecture"),
         })
     }
 }
@@ -119,7 +129,7 @@ mod tests {
     use crate::teaching::course::{Course, CourseFiles, without_waiting};
 
     #[test]
-    fn each_course_and_the_route_is_a_unit_of_its_lessons() {
+    fn each_course_route_and_lecture_is_a_unit_of_its_lessons() {
         let cards = Lab::gallery();
         for group in Group::ALL {
             assert_eq!(as_unit(&cards, group).is_some(), group.is_course());

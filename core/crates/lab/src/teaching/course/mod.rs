@@ -6,6 +6,7 @@
 
 mod built_in;
 mod built_in_unit;
+mod lecture;
 mod link;
 mod listing;
 mod reading;
@@ -16,9 +17,11 @@ mod tests;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+pub use crate::content::gallery::WRITE_AHEAD;
 pub use built_in::{SHELVES, further, lessons_of, on_shelf, recommended};
 pub use built_in_unit::BuiltInUnit;
 pub use built_in_unit::as_unit;
+pub use lecture::Lecture;
 pub use listing::{is_unit, normalized};
 pub use reading::{FileReport, Reading, UnitSource, bundled, without_waiting};
 pub use record::{Score, UnitRecord};

@@ -40,7 +40,6 @@ Why run 3 or 5 nodes, an odd count?|集群最少要几台机器，集群规则�
 Which port does it listen on?|what is ticktime = ports
 What tools are there for monitoring?|四字命令有哪些 = monitoring
 What are snapshots and transaction logs for?|数据是怎么持久化的 = storage
-write-ahead log|预写日志 = storage
 best practices|最佳实践|fsync-ing the write ahead log = limits
 How do I add a node to a running cluster?|集群支持动态添加机器吗？ = growing
 target workload|设计初衷 = designed-for
@@ -155,10 +154,24 @@ fn a_servers_lines_about_its_clients_find_their_answers() {
 }
 
 #[test]
-fn a_name_for_the_log_does_not_open_the_size_limits() {
-    let found = bundled().find("write-ahead log");
-    let ids: Vec<&str> = found.answers().iter().map(|answer| &*answer.id).collect();
-    assert_eq!(ids, ["storage"]);
+fn a_name_for_the_log_finds_its_lesson_first_and_not_the_size_limits() {
+    let index = bundled();
+    for query in ["write-ahead log", "write-ahead", "WAL", "预写日志"] {
+        let found = index.find(query);
+        assert_eq!(found.hits[0].id, crate::course::WRITE_AHEAD, "{query}");
+        assert!(!found.is_answered(), "{query}");
+        assert!(
+            found.answers().iter().all(|it| it.id == "storage"),
+            "{query}"
+        );
+    }
+}
+
+#[test]
+fn the_warning_about_a_slow_fsync_is_answered_although_it_names_that_log() {
+    let line = "fsync-ing the write ahead log in SyncThread:1 took 1243ms which will adversely \
+                effect operation latency.";
+    assert_eq!(first(&bundled(), line).as_deref(), Some("limits"));
 }
 
 #[test]
