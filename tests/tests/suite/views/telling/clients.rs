@@ -6,6 +6,7 @@ use zablab_core::base::rng::{Dice, Subject};
 use zablab_core::base::{Duration, SessionId};
 use zablab_core::history::{Keep, Timeline};
 use zablab_core::model::{ErrorCode, TxnBody};
+use zablab_core::protocol::zab::TimeoutStart;
 use zablab_core::protocol::{Decision, Effect};
 use zablab_core::tree::NodeOwner;
 use zablab_core::world::{Actor, Cause, ClientState, Command, End, Outcome, Step, World};
@@ -35,11 +36,7 @@ pub(super) fn has_ended(run: &Played<'_>, step: &Step, end: &SessionEnd) -> Verd
     });
     let is_local_at = |id| (world.host(id).process.iter()).any(|it| it.service().is_local(session));
     match end.how {
-        SessionEndCause::Silence {
-            server,
-            is_restarted,
-            ..
-        } => {
+        SessionEndCause::Silence { server, start, .. } => {
             ensure!(expires && step.actor == Actor::Server(server));
             ensure!(matches!(step.cause, Cause::Timer(_)));
             let serves = |it: &World| it.host(server).process.iter().any(|peer| peer.serves());
@@ -55,7 +52,7 @@ pub(super) fn has_ended(run: &Played<'_>, step: &Step, end: &SessionEnd) -> Verd
                 .filter(|_| last_time_of(Command::Resume(server)) == Some(step.at));
             let (led, ran) = (step.at.since(began), paused.unwrap_or(step.at).since(began));
             let is_new = end.granted <= led && ran <= end.granted + world.config().tick;
-            ensure!(is_new || !is_restarted, led);
+            ensure!(is_new || start != TimeoutStart::NewLeader, led);
         }
         SessionEndCause::Ordered => {
             ensure!(expires && matches!(step.cause, Cause::Command(_)));

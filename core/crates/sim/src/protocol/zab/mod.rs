@@ -74,6 +74,7 @@ pub mod state;
 pub mod sync_plan;
 pub mod synchronization;
 
+pub use clients::sessions::TimeoutStart;
 pub use clients::{connections, service};
 pub use election::Vote;
 pub use packet::Packet;

@@ -16,6 +16,7 @@
 //! In both modes the command affects only one server. The rest of an ensemble does not learn of it, and no
 //! switch makes that safe. In ZooKeeper: `ZooKeeperServer.restoreFromSnapshot`.
 
+use super::TimeoutStart;
 use super::jobs::Then;
 use super::peer::{Cx, Peer, RoleState};
 use crate::protocol::decision::{Decision, LeaveReason};
@@ -45,7 +46,7 @@ impl Peer {
         self.db = tree.clone();
         self.committed_log.clear();
         self.service.forget_watches();
-        let sessions = self.tracked_sessions(cx.now, false);
+        let sessions = self.tracked_sessions(cx.now, TimeoutStart::Loaded);
         if let RoleState::Leading(leading) = &mut self.part {
             leading.sessions = sessions;
         }

@@ -6,6 +6,7 @@
 //!
 //! In ZooKeeper: `ZooKeeperServerMain`, `ZooKeeperServer`.
 
+use super::TimeoutStart;
 use super::broadcast::Leading;
 use super::peer::{Cx, Peer, RoleState};
 use super::state::Phase;
@@ -17,7 +18,7 @@ impl Peer {
     pub(super) fn serve_alone(&mut self, cx: &mut Cx<'_>) {
         self.drop_orphans();
         self.number_sessions(cx);
-        let sessions = self.tracked_sessions(cx.now, false);
+        let sessions = self.tracked_sessions(cx.now, TimeoutStart::Loaded);
         let last = self.db.last_zxid;
         let mut leading = Leading::new(self.id, self.accepted);
         leading.phase = Phase::Broadcast;

@@ -9,6 +9,7 @@
 
 use std::sync::Arc;
 
+use super::TimeoutStart;
 use super::packet::Packet;
 use super::peer::{Cx, Peer, RoleState};
 use super::state::Phase;
@@ -213,7 +214,7 @@ impl Peer {
         self.db.last_zxid = Zxid::new(epoch, 0);
         self.vote.peer_epoch = epoch;
         self.number_sessions(cx);
-        let sessions = self.tracked_sessions(cx.now, true);
+        let sessions = self.tracked_sessions(cx.now, TimeoutStart::NewLeader);
         let half_tick = self.config.tick.divided_by(2);
         let RoleState::Leading(leading) = &mut self.part else {
             return;

@@ -10,7 +10,7 @@ use crate::facts::servers::log_index::LogIndex;
 use crate::facts::why::actions::effect_on;
 use crate::facts::why::hindrance::{blocked, stopped};
 use crate::facts::why::{
-    Answer, ClientFact, Hindrance, Need, Obstacle, Question, WatchGap, connection,
+    Answer, ClientFact, GapKind, Hindrance, Need, Obstacle, Question, WatchGap, connection,
 };
 
 /// Each command is given by its step.
@@ -45,6 +45,8 @@ impl CausalPath {
         }
         if let Need::Client(fact) = &wait.need
             && let ClientFact::Watch(gap) = &**fact
+            // A client that is away may still be told, so nothing has completed that gap.
+            && gap.kind != GapKind::Away
         {
             path.completed
                 .extend(disconnection(explainer, gap, suspects));

@@ -8,7 +8,7 @@ use super::probe::ReplayEnding;
 use super::trial::State;
 use super::write::TrackedWrite;
 use crate::facts::explainer::Explainer;
-use crate::facts::why::{GapKind, PROMPT_WITHIN, WatchGap, reports};
+use crate::facts::why::{PROMPT_WITHIN, WatchGap, reports};
 
 #[derive(Clone, Debug)]
 pub(super) struct TrackedWatch {
@@ -25,14 +25,11 @@ pub(super) struct TrackedWatch {
 impl TrackedWatch {
     /// `None` if it is the rule of watches that has kept the client from being told.
     pub(super) fn new(explainer: Explainer<'_>, gap: &WatchGap) -> Option<Self> {
-        use GapKind::{Away, NotArrived, SessionOver, Skipped, Undone};
         let committed_in = explainer.writes.commits().committed_in(gap.due)?;
         let at = explainer.timeline.index(committed_in - 1)?.at;
         let waited = explainer.writes.world().now().since(at);
         let patience = match gap.kind {
-            Away | NotArrived(_) | SessionOver | Skipped | Undone => {
-                waited.divided_by(2).max(PROMPT_WITHIN)
-            }
+            kind if kind.is_undelivered() => waited.divided_by(2).max(PROMPT_WITHIN),
             kind if kind.is_missed() => return None,
             _ => gap.delay.divided_by(2).min(PROMPT_WITHIN),
         };

@@ -118,7 +118,7 @@ impl Explainer<'_> {
         Some(of_fact(question, fact, [Some(step), None]))
     }
 
-    /// A change that the client has never heard of says more than one that it has heard of late.
+    /// A notification that is due and has not come says most. Of the other gaps, the newest does.
     fn watch_gap(
         self,
         client: &Client,
@@ -145,9 +145,11 @@ impl Explainer<'_> {
             recipe => recipe.is_none(),
         };
         let missed = WatchGap::missed(client, self.timeline, self.writes);
-        let mut missed = missed.into_iter().filter(is_wanted);
-        let missed = missed.find(|it| is_news || it.commit >= since);
-        let (mut gap, arrival) = missed.map(|it| (it, None)).or(late)?;
+        let missed = missed.into_iter().filter(is_wanted);
+        let missed = missed.filter(|it| is_news || it.commit >= since);
+        // Of equal ones the last is taken, which is a missed change of the newest watch.
+        let all = late.into_iter().chain(missed.rev().map(|it| (it, None)));
+        let (mut gap, arrival) = all.max_by_key(|(it, _)| (it.kind.is_undelivered(), it.commit))?;
         // A client that is away does not know yet that its watches are gone.
         if has_ended && gap.kind == GapKind::Away {
             gap.kind = GapKind::SessionOver;

@@ -2,7 +2,7 @@
 
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::Decision;
-use zablab_sim::protocol::zab::Peer;
+use zablab_sim::protocol::zab::{Peer, TimeoutStart};
 use zablab_sim::world::vault::VaultOrder;
 use zablab_sim::world::{Actor, Client, Command, End, Step, World};
 use zablab_store::base::{ClientId, Duration};
@@ -69,7 +69,7 @@ pub(super) fn restarted_timeouts(step: &Step, world: &World) -> Vec<Incident> {
     let mut found = Vec::new();
     for client in world.clients() {
         let tracked = leader.tracked(client.session);
-        if tracked.is_some_and(|it| it.is_restarted) && is_silent(client) {
+        if tracked.is_some_and(|it| it.start == TimeoutStart::NewLeader) && is_silent(client) {
             found.push(Incident::TimeoutRestarted(leader.id(), client.id));
         }
     }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::decision::LocalSessionChange;
+use zablab_sim::protocol::zab::TimeoutStart;
 use zablab_sim::protocol::{Decision, ServerPacket};
 use zablab_sim::world::{
     Actor, Cause, Client, ClientState, Command, Outcome, Payload, Recipe, RecipeState, Running,
@@ -37,8 +38,7 @@ pub enum SessionEndCause {
         server: ServerId,
         /// When the server last had word of the session, or else began to watch it.
         since: Instant,
-        /// Whether the timeout was counted from the moment at which this server began to lead.
-        is_restarted: bool,
+        start: TimeoutStart,
         reason: ExpiryReason,
     },
     Ordered,
@@ -130,11 +130,9 @@ impl SessionEnd {
     pub(crate) fn is_like(&self, other: &Self) -> bool {
         let is_same_way = match (&self.how, &other.how) {
             (
-                SessionEndCause::Silence { is_restarted, .. },
-                SessionEndCause::Silence {
-                    is_restarted: also, ..
-                },
-            ) => is_restarted == also,
+                SessionEndCause::Silence { start, .. },
+                SessionEndCause::Silence { start: also, .. },
+            ) => start == also,
             (one, other) => one == other,
         };
         is_same_way
@@ -191,7 +189,7 @@ impl SessionEnd {
                     SessionEndCause::Silence {
                         server,
                         since: tracked.since,
-                        is_restarted: tracked.is_restarted,
+                        start: tracked.start,
                         reason: ExpiryReason::of_timeout(client, world),
                     }
                 }

@@ -73,6 +73,12 @@ impl GapKind {
     pub(crate) const fn is_missed(self) -> bool {
         !matches!(self, Self::Renewed | Self::SlowWay(_) | Self::SlowServer(_))
     }
+
+    /// Whether a notification was due and has not come. Else the rules of watches explain the gap.
+    pub(crate) const fn is_undelivered(self) -> bool {
+        use GapKind::{Away, NotArrived, SessionOver, Skipped, Undone};
+        matches!(self, Away | NotArrived(_) | SessionOver | Skipped | Undone)
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -241,15 +247,14 @@ impl<'a> Watch<'a> {
         paths.iter().any(|it| it == self.path)
     }
 
-    /// `commits` must not be empty.
-    fn first_unreported(&self, client: &Client, commits: &[Commit]) -> Zxid {
-        let is_unreported = |commit: &&Commit| {
-            !client.events.iter().any(|it| {
-                self.covers(&it.event.path, it.event.kind) && reports(it, commit.zxid, commit.at)
-            })
-        };
-        let first = commits.iter().rfind(is_unreported);
-        first.unwrap_or(&commits[0]).zxid
+    /// The oldest of `commits` for which no notification has come.
+    fn first_unreported<'c>(&self, client: &Client, commits: &'c [Commit]) -> Option<&'c Commit> {
+        let own = (client.events.iter()).filter(|it| self.covers(&it.event.path, it.event.kind));
+        let events = Vec::from_iter(own);
+        commits.iter().rfind(|commit| {
+            let later = &events[events.partition_point(|it| it.at < commit.at)..];
+            !later.iter().any(|it| reports(it, commit.zxid, commit.at))
+        })
     }
 
     /// Whether an earlier one of `commits` has fired the watch, so that the newest found none. The
@@ -286,7 +291,9 @@ impl<'a> Watch<'a> {
         }
         if !self.is_set(client) {
             if events.next().is_none() || !self.is_one_shot() {
-                return (self.is_removed(client, newest.at)).then_some(GapKind::Removed);
+                let is_untold = self.first_unreported(client, &commits[..1]).is_some();
+                return (is_untold && self.is_removed(client, newest.at))
+                    .then_some(GapKind::Removed);
             }
             return self
                 .was_used(client, commits, world.now())
@@ -429,8 +436,8 @@ impl WatchGap {
             });
             let mut commits = watch.commits(timeline, writes, world.steps(), usize::MAX);
             commits.retain(|it| next.is_none_or(|next| it.zxid <= next.seen));
-            let has_reconnected = || {
-                let then = timeline.world_at(timeline.briefs().first_at(watch.at));
+            let has_reconnected = |since: Instant| {
+                let then = timeline.world_at(timeline.briefs().first_at(since));
                 connection(&then, client.id) != connection(world, client.id)
             };
             // A client that watches a znode again can have missed only what came in between.
@@ -440,21 +447,24 @@ impl WatchGap {
                     .then_some(GapKind::Used),
                 None => watch.shortfall(client, &commits, world),
             };
-            let kind = match kind {
-                Some(GapKind::Skipped | GapKind::Undone) if !has_reconnected() => (client.server)
-                    .filter(|it| is_guarded(&commits, *it, world))
-                    .map(|_| GapKind::Withheld),
-                Some(GapKind::Withheld) if has_reconnected() => {
-                    client.server.map(GapKind::NotArrived)
-                }
-                kind => kind,
+            let due =
+                kind.and_then(|_| watch.first_unreported(client, &commits).or(commits.first()));
+            let is_withheld = |due: &Commit| {
+                (client.server).is_some_and(|it| is_guarded(&commits, it, world))
+                    && !has_reconnected(due.at)
             };
-            all.extend(kind.map(|kind| Self {
+            let kind = kind.zip(due).and_then(|(kind, due)| match kind {
+                GapKind::Skipped | GapKind::Undone if is_withheld(due) => Some(GapKind::Withheld),
+                GapKind::Skipped | GapKind::Undone => has_reconnected(watch.at).then_some(kind),
+                GapKind::Withheld if !is_withheld(due) => client.server.map(GapKind::NotArrived),
+                _ => Some(kind),
+            });
+            all.extend(kind.zip(due).map(|(kind, due)| Self {
                 client: client.id,
                 path: watch.path.to_owned(),
                 zxid: commits[0].zxid,
                 commit: commits[0].step,
-                due: watch.first_unreported(client, &commits),
+                due: due.zxid,
                 changes: commits.len(),
                 delay: world.now().since(commits[0].at),
                 kind,

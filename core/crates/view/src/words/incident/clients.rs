@@ -1,5 +1,6 @@
 //! The sentences that give a move the reason for a session's end, a refusal or a late notification.
 
+use zablab_sim::protocol::zab::TimeoutStart;
 use zablab_sim::world::{End, World};
 use zablab_store::base::ClientId;
 use zablab_store::phrase::{Phrase, ToPhrase};
@@ -65,7 +66,7 @@ pub(super) fn session_ends(all: &[&SessionEnd], world: &World) -> Phrase {
     let reason = match end.how {
         SessionEndCause::Silence {
             server,
-            is_restarted: false,
+            start: TimeoutStart::Heard | TimeoutStart::Loaded,
             ..
         } => phrase!(
             "{server} has heard nothing from {who} since {since}, so the timeout of {timeout} has \

@@ -1,6 +1,7 @@
 //! Both sentences of the answers about sessions, claims, znodes, refusals and watches.
 
 use zablab_sim::protocol::decision::ReadOnlyRefusal;
+use zablab_sim::protocol::zab::TimeoutStart;
 use zablab_sim::world::{End, World};
 use zablab_store::base::ClientId;
 use zablab_store::model::ErrorCode;
@@ -63,18 +64,22 @@ fn timeout(end: &SessionEnd, who: &Phrase) -> Phrase {
     let SessionEndCause::Silence {
         server,
         since,
-        is_restarted,
+        start,
         ..
     } = end.how
     else {
         return phrase!("{had}.", "{had}。"; had);
     };
-    let when = match is_restarted {
-        true => phrase!(
+    let when = match start {
+        TimeoutStart::Loaded => phrase!(
+            "{server} loaded its data and restarted every timeout",
+            "{server} 加载了数据，所有会话重新计时"; server
+        ),
+        TimeoutStart::NewLeader => phrase!(
             "{server} restarted every timeout as the new leader",
             "{server} 成为 Leader，所有会话重新计时"; server
         ),
-        false => phrase!(
+        TimeoutStart::Heard => phrase!(
             "{server} learned of its last heartbeat or request",
             "{server} 最后一次得知它的心跳或请求"; server
         ),

@@ -27,13 +27,22 @@ pub struct Tracked {
     pub expires: Instant,
     /// When its timeout last began to run.
     pub since: Instant,
-    /// True if a new leader has started that timeout, and has had no word of the session since.
-    pub is_restarted: bool,
+    pub start: TimeoutStart,
     /// True once the leader has proposed a closeSession for this session.
     pub closing: bool,
     /// The server through which its client last connected. After a change of leader it is `None` until the client reconnects
     /// or sends a write.
     pub owner: Option<ServerId>,
+}
+
+/// What has last set a session's timeout running.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum TimeoutStart {
+    /// The server has had word of the session.
+    Heard,
+    NewLeader,
+    /// A standalone server has started, or a running one was restored.
+    Loaded,
 }
 
 impl Tracked {
@@ -43,7 +52,7 @@ impl Tracked {
             timeout_ms,
             expires: bucket(now, timeout_ms, tick),
             since: now,
-            is_restarted: false,
+            start: TimeoutStart::Heard,
             closing: false,
             owner: None,
         }
@@ -196,7 +205,7 @@ impl Peer {
         for (session, timeout_ms) in touched {
             if let Some(tracked) = leading.sessions.get_mut(session) {
                 tracked.timeout_ms = *timeout_ms;
-                (tracked.since, tracked.is_restarted) = (now, false);
+                (tracked.since, tracked.start) = (now, TimeoutStart::Heard);
                 tracked.expires = tracked.expires.max(bucket(now, *timeout_ms, tick));
             }
         }
@@ -214,10 +223,10 @@ impl Peer {
     pub(in crate::protocol::zab) fn tracked_sessions(
         &self,
         now: Instant,
-        is_restarted: bool,
+        start: TimeoutStart,
     ) -> BTreeMap<SessionId, Tracked> {
         let tracked = |timeout_ms| Tracked {
-            is_restarted,
+            start,
             ..Tracked::new(timeout_ms, now, self.config.tick)
         };
         let all = self.db.sessions.iter();
