@@ -121,7 +121,7 @@ fn a_torn_record_is_dropped_and_a_damaged_one_is_refused() {
             .contains(&state.to_owned())
     };
     assert!(has("replays e1·3", "S1/e1·4 torn"));
-    assert!(has("only half written", "S1/e1·4 trunc"));
+    assert!(has("looks half written", "S1/e1·4 trunc"));
     let refused = at(&moves, "refuses to start");
     assert!(refused.says("S1/refusal", "log.100000001"));
     assert!(refused.says("S1/record/e1·4", "out of reach"));
