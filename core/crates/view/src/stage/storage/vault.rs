@@ -428,13 +428,13 @@ impl Sheet<'_> {
         if let Some(tree) = file.tree.as_ref().filter(|_| has_values) {
             let znode =
                 |path: Arc<str>| Some(words::znode(&path, &value_in(tree, &path)?)[0].clone());
-            let mut paths = subject.story().mentioned_at(subject.scene.steps).to_vec();
-            paths.extend(Vec::from_iter(
-                paths_below(tree, "/")
-                    .take(6)
-                    .filter(|it| !paths.contains(it)),
-            ));
-            paths.dedup();
+            let mentioned = subject.story().mentioned_at(subject.scene.steps).to_vec();
+            let mut paths = Vec::new();
+            for path in mentioned.into_iter().chain(paths_below(tree, "/").take(6)) {
+                if !paths.contains(&path) {
+                    paths.push(path);
+                }
+            }
             let all = Vec::from_iter(paths.into_iter().filter_map(znode));
             let form = |count: usize| {
                 let mut shown = all[..count].to_vec();
