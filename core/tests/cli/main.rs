@@ -20,6 +20,7 @@ mod figure;
 mod layouts;
 mod lesson;
 mod live;
+mod moves;
 mod oracle;
 mod output_files;
 mod parallel;

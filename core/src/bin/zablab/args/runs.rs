@@ -53,9 +53,9 @@ pub struct RunOptions {
 }
 
 impl RunOptions {
-    /// An answer looks at earlier moments.
+    /// An answer looks at earlier moments, and so does a move, as for a late notification.
     pub const fn keep(&self) -> Keep {
-        if self.why {
+        if self.why || self.moves {
             Keep::Everything
         } else {
             Keep::NoHistory
