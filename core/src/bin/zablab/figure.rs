@@ -5,7 +5,7 @@ use std::path::Path;
 use serde::Serialize;
 use zablab_core::base::Lang;
 use zablab_core::base::Text;
-use zablab_core::lab::scenarios::{SCENARIOS, Scenario};
+use zablab_core::lab::scenarios::Scenario;
 use zablab_core::lab::{Action, Lab, NoticeKind};
 use zablab_core::scenario::decode_lossy;
 use zablab_core::scenario::parser::parse_bytes;
@@ -142,8 +142,7 @@ pub fn open(source: &Path) -> Result<(Lab, Text, bool), CliError> {
     let bytes = output::script_bytes(&path)?;
     parse_bytes(&bytes).map_err(|e| output::bad_script(&path, &e))?;
     let script = decode_lossy(&bytes);
-    let is_same = |it: &&Scenario| it.script().lines().eq(script.lines());
-    if let Some(scenario) = SCENARIOS.iter().find(is_same) {
+    if let Some(scenario) = Scenario::with_script(&script) {
         return Ok(built_in(scenario));
     }
     let mut lab = Lab::new(&script).map_err(|e| output::bad_script(&path, &e))?;

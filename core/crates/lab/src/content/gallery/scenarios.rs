@@ -26,6 +26,16 @@ impl Scenario {
         SCENARIOS.iter().find(|scenario| scenario.id == id)
     }
 
+    /// The scenario whose script has the same lines.
+    pub fn with_script(script: &str) -> Option<&'static Self> {
+        // Parsing all lessons takes long, and one line rules out nearly all of them. Only the
+        // `beat` lines of a script do not stand in the lesson's file.
+        let own = script.lines().filter(|it| beat_of(it).is_none());
+        let longest = own.max_by_key(|it| it.len())?.trim();
+        let mut candidates = SCENARIOS.iter().filter(|it| it.texts[0].contains(longest));
+        candidates.find(|it| it.lesson().script().lines().eq(script.lines()))
+    }
+
     /// Parses the lesson with its script, chapters and questions.
     ///
     /// # Panics
@@ -78,5 +88,21 @@ impl Scenario {
             .start
             .clone()
             .or(first.map(|it| format!("beat:{it}")))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    #[ignore = "slow"]
+    fn each_scenario_is_found_by_its_script_and_by_no_other() {
+        for scenario in SCENARIOS {
+            let script = scenario.script();
+            let found = Scenario::with_script(script).map(Scenario::script);
+            assert_eq!(found, Some(script), "{}", scenario.id);
+            assert!(Scenario::with_script(&format!("{script}run 7ms\n")).is_none());
+        }
     }
 }

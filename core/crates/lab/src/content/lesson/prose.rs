@@ -134,9 +134,12 @@ impl Prose {
     pub(super) fn new(texts: [(Lang, Vec<Node>); 2], explained: &mut Explained) -> Self {
         let has_text = texts.iter().any(|(_, nodes)| !nodes.is_empty());
         let mut sets = explained.iter_mut();
-        let marked = |(lang, nodes)| {
+        let marked = |(lang, nodes): (Lang, Vec<Node>)| {
             let explained = sets.next().expect("there is one for each text");
-            recognise(nodes, &spellings(lang), explained).into()
+            match nodes.is_empty() {
+                true => nodes.into(),
+                false => recognise(nodes, &spellings(lang), explained).into(),
+            }
         };
         Self {
             shown: has_text.then(|| texts.map(marked)),
@@ -424,7 +427,9 @@ fn term_at(text: &str, spellings: &[Spelling]) -> Option<(usize, &'static str)> 
     let initial = text.chars().next()?.to_ascii_lowercase();
     let is_here = |form: &str| {
         // A term in capitals matches only in capitals: `SNAP` is a message, but "snap" is an ordinary word.
-        let fits = |it: &str| it == form || it.to_ascii_lowercase() == form;
+        let fits = |it: &str| {
+            it == form || it.eq_ignore_ascii_case(form) && it.to_ascii_lowercase() == form
+        };
         text.get(..form.len()).is_some_and(fits) && !continues_word(text, form.len())
     };
     let here = spellings
