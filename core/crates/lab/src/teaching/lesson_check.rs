@@ -20,6 +20,12 @@ impl Lesson {
     /// task has limits of its own. Of a lesson that is longer than the limit, neither the later
     /// `expect` lines nor the pictures and variants are checked.
     pub fn check_within(&self, steps: u64) -> Checked {
+        self.check_and_vary(steps).0
+    }
+
+    /// Like [`Self::check_within`], but also returns the variants if it has searched for them,
+    /// because that takes most of its time.
+    pub fn check_and_vary(&self, steps: u64) -> (Checked, Option<Variants>) {
         let mut checked = self.check_with(OTHER_SEEDS, steps);
         let (problems, is_whole) = (&mut checked.problems, !checked.is_cut_short);
         if let Some(what) = Homework::practice_problem(self) {
@@ -29,14 +35,12 @@ impl Lesson {
         if is_whole {
             problems.extend(Handout::picture_problems(self));
         }
-        if is_whole
-            && checked.holds
-            && let Some(what) = Variants::of(self).warning()
-        {
+        let variants = (is_whole && checked.holds).then(|| Variants::of(self));
+        if let Some(what) = variants.as_ref().and_then(Variants::warning) {
             problems.push(LessonProblem::warning(self.vary_line(), what));
         }
         problems.order_by_key(|it| (it.in_translation, it.line));
-        checked
+        (checked, variants)
     }
 }
 

@@ -55,10 +55,10 @@ impl fmt::Display for VariantReport {
     }
 }
 
-/// Reports the lesson's variants, if it has any.
-pub fn variants(lesson: &Lesson) -> Option<VariantReport> {
+/// Reports the lesson's variants, if it has any. A check may have found them already.
+pub fn variants(lesson: &Lesson, known: Option<&Variants>) -> Option<VariantReport> {
     lesson.task().filter(|it| it.varies())?;
-    let variants = Variants::of(lesson);
+    let variants = known.cloned().unwrap_or_else(|| Variants::of(lesson));
     let left_out = variants.left_out().map(|(numbering, why)| LeftOut {
         numbering,
         reason: why.get(lang()).to_owned(),

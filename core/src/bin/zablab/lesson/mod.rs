@@ -18,6 +18,7 @@ use std::path::{Path, PathBuf};
 use serde::Serialize;
 use zablab_core::lab::course::FileReport;
 use zablab_core::lab::editor::example;
+use zablab_core::lab::homework::Variants;
 use zablab_core::lab::lesson::{Lesson, LessonFiles, LessonProblem};
 use zablab_core::lab::scenarios::{SCENARIOS, Scenario};
 use zablab_core::lab::{Flaw, Handout};
@@ -51,9 +52,9 @@ impl LessonCheckJson {
         }
     }
 
-    fn with_variants(mut self, lesson: Option<Lesson>) -> Self {
+    fn with_variants(mut self, lesson: Option<Lesson>, known: Option<&Variants>) -> Self {
         if let Some(lesson) = lesson.filter(|_| self.flaws.is_empty()) {
-            self.variants = homework::variants(&lesson);
+            self.variants = homework::variants(&lesson, known);
         }
         self
     }
@@ -68,13 +69,13 @@ impl LessonCheckJson {
                     what: it.what.get(lang()).to_owned(),
                 }),
         );
-        Self::of(own.id.to_owned(), &flaws).with_variants(Some(lesson))
+        Self::of(own.id.to_owned(), &flaws).with_variants(Some(lesson), None)
     }
 
     fn of_markdown(paths: &LessonPaths, report: &FileReport) -> Self {
         Self::of(paths.lesson().display().to_string(), &[])
             .with_report(report, |it| paths.describe(it))
-            .with_variants(paths.read().ok())
+            .with_variants(paths.read().ok(), report.variants.as_ref())
     }
 
     /// Checks the Markdown of a lesson folder, and names each problem by its place in the folder.

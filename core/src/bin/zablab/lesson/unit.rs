@@ -69,16 +69,17 @@ pub fn check(paths: LessonPaths) -> Result<Vec<(LessonPaths, FileReport)>, CliEr
 }
 
 pub fn check_lesson(files: LessonFiles) -> FileReport {
-    let (problems, holds) = match Lesson::read(files) {
+    let (problems, holds, variants) = match Lesson::read(files) {
         Ok(lesson) => {
-            let checked = lesson.check();
-            (checked.problems, checked.holds)
+            let (checked, variants) = lesson.check_and_vary(u64::MAX);
+            (checked.problems, checked.holds, variants)
         }
-        Err(problems) => (problems, false),
+        Err(problems) => (problems, false, None),
     };
     FileReport {
         problems,
         holds,
+        variants,
         ..FileReport::default()
     }
 }

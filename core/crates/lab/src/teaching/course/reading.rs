@@ -11,6 +11,7 @@ use crate::content::gallery::Library;
 use crate::content::lesson::{
     Introduction, Lesson, LessonFiles, LessonProblem, original_name, translation_names,
 };
+use crate::teaching::homework::Variants;
 use zablab_store::base::{Gather, Order, Text};
 use zablab_view::Lang;
 
@@ -59,6 +60,8 @@ pub struct FileReport {
     pub problems: Vec<LessonProblem>,
     /// Whether the files have no error, and none of the lesson's `expect` assertions has failed.
     pub holds: bool,
+    /// The variants for homework, if the check has searched for them.
+    pub variants: Option<Variants>,
 }
 
 /// Returns the bundled lesson with this id.
@@ -217,19 +220,20 @@ impl<S: UnitSource> Loader<'_, S> {
         self.fetched
             .extend(paths.iter().cloned().zip(texts.cloned().map(Ok)));
         let read = Lesson::read(files);
-        let (mut problems, holds) = match (&read, check_steps) {
+        let (mut problems, holds, variants) = match (&read, check_steps) {
             (Ok(lesson), Some(steps)) => {
-                let checked = lesson.check_within(steps);
-                (checked.problems, checked.holds)
+                let (checked, variants) = lesson.check_and_vary(steps);
+                (checked.problems, checked.holds, variants)
             }
-            (Ok(lesson), None) => (lesson.warnings().to_vec(), true),
-            (Err(problems), _) => (problems.clone(), false),
+            (Ok(lesson), None) => (lesson.warnings().to_vec(), true, None),
+            (Err(problems), _) => (problems.clone(), false, None),
         };
         failures.explain(&mut problems);
         self.reports.push(FileReport {
             paths,
             problems,
             holds,
+            variants,
         });
         Ok(read.ok().map(Arc::new))
     }
@@ -291,6 +295,7 @@ impl<S: UnitSource> Loader<'_, S> {
                 files: CourseFiles { unit, lessons },
             }),
             unit: FileReport {
+                variants: None,
                 paths: Vec::new(),
                 problems,
                 holds,
