@@ -144,12 +144,14 @@ pub(crate) fn lecture_keys(
     is_blank: bool,
 ) -> Html {
     let lang = context.lang;
+    let is_over = context.lesson.unit.is_some() && controls.story.is_end;
     let describe = |(at, button): (usize, Button)| {
         let is_next = at == 0 && !matches!(controls.activity, Activity::Recording(_));
         let (key, word) = match button {
             Button::Answer => (Word::SpaceKey.get(lang), Word::ShowAnswer),
             Button::NextLesson => (Word::SpaceKey.get(lang), Word::LectureNextLesson),
             Button::NextPhase => (Word::SpaceKey.get(lang), Word::LecturePhase),
+            _ if is_next && is_over => ("", Word::LectureEnd),
             _ if is_next => (Word::SpaceKey.get(lang), Word::GoOn),
             Button::BackToMap if controls.is_from_experiment() => ("←", Word::LectureExperiment),
             Button::BackToMap => ("←", Word::LectureMap),
@@ -183,7 +185,9 @@ pub(crate) fn lecture_keys(
                 data-kind={face.kind}
                 data-id={face.id}
             >
-                <kbd>{ key }</kbd>
+                if !key.is_empty() {
+                    <kbd>{ key }</kbd>
+                }
                 { word.get(lang) }
             </button>
         }

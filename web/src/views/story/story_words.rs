@@ -50,6 +50,7 @@ crate::base::words::words! {
     LecturePlay: "play", "播放";
     LectureNow: "to now", "跳到现在";
     LectureNextLesson: "next lesson", "下一课";
+    LectureEnd: "the end", "已讲完";
     LectureKeys: "More keys", "更多按键";
     HideText: "hide the text", "隐藏讲解";
     ShowText: "show the text", "显示讲解";
@@ -67,7 +68,7 @@ crate::base::words::words! {
     HowSure: "How sure are you? Optional.", "有多大把握？可以不选。";
     Guess: "guess", "猜的";
     ThinkSo: "think so", "觉得是";
-    Sure: "sure", "确定";
+    Sure: "sure", "有把握";
     Answer: "Answer", "作答";
     Copy: "Copy", "复制";
     Copied: "Copied", "已复制";
