@@ -343,6 +343,7 @@ impl App {
             self.history.overlay().is_some() && self.session.place.ui == Ui::Full && !is_sandbox;
         let strikes = self.strikes_clause(id);
         self.begin_visit();
+        self.unit.close_lecture();
         self.counterexample = strikes.then(|| self.history.entry().clone());
         let rule = self.session.lab.borrow().open_rule();
         self.leave_lesson();

@@ -62,6 +62,14 @@ impl UnitState {
         *self = Self::default();
     }
 
+    /// A lecture plan skips lessons and crosses courses, so a lesson that the reader opens by
+    /// itself must not lead on through that plan.
+    pub(super) fn close_lecture(&mut self) {
+        if self.last.as_ref().is_some_and(|it| it.unit.is_lecture()) {
+            self.close();
+        }
+    }
+
     pub(super) fn shown(&self, lab: &Lab) -> Option<InUnit> {
         let unit = Rc::clone(&self.last.as_ref()?.unit);
         let at = unit.course.position(lab.lesson()?)?;

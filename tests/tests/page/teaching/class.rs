@@ -95,6 +95,20 @@ fn a_clicker_leads_through_a_whole_plan_and_back_and_stores_nothing(extent: Exte
 }
 
 #[test]
+fn a_lesson_that_is_opened_after_a_lecture_is_no_part_of_its_plan() {
+    in_browser(async |site, browser| {
+        let view = without_motion(View::sized(1366, 768));
+        let query = "course=lecture-backup&ui=story";
+        let page = browser.open(&site.page(), query, "part=1", &view).await;
+        page.value("(location.hash = 'search=WAL', true)").await;
+        page.click(".list-results [data-id=ok-before-disk]").await;
+        page.wait_until("location.search.includes('s=ok-before-disk')")
+            .await;
+        assert_eq!(page.count(".unit-button").await, 0);
+    });
+}
+
+#[test]
 fn the_menu_and_the_search_open_a_plan_whose_text_one_key_hides() {
     const STAGE: &str = "document.querySelector('.lecture .pictures').clientHeight";
     in_browser(async |site, browser| {

@@ -82,8 +82,8 @@ impl Lecture {
             };
         }
         Names {
-            own: "lecture,lectures,lesson plan,lesson plans,slides,clicker,teach,teaching,\
-                  teacher,teachers,教案,讲课,授课,备课,上课,教学,教师,课件,投影",
+            own: "lecture,lectures,lesson plan,lesson plans,slides,clicker,\
+                  教案,讲课,授课,备课,上课,课件,投影",
             beside: match self {
                 Self::Failover => on!("replication,failover,复制,故障转移"),
                 Self::Zab => on!("zab,protocol,election,协议,选举"),
@@ -187,7 +187,11 @@ mod tests {
         for query in ["a lecture on logs, snapshots and backup", "备份 教案"] {
             assert_eq!(Lecture::sought(query), [Lecture::Backup], "{query}");
         }
-        assert_eq!(Lecture::sought("teach ZAB"), [Lecture::Zab]);
+        assert_eq!(Lecture::sought("ZAB slides"), [Lecture::Zab]);
+        // A learner asks so, and wants the lessons.
+        for query in ["teach me ZAB", "zookeeper 教学"] {
+            assert_eq!(Lecture::sought(query), [], "{query}");
+        }
         for query in ["", "plan", "backup plan", "备份", "election"] {
             assert_eq!(Lecture::sought(query), [], "{query}");
         }
