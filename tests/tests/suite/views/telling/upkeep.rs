@@ -10,6 +10,7 @@ use zablab_core::protocol::zab::peer::RoleState;
 use zablab_core::protocol::zab::{Packet, Peer};
 use zablab_core::protocol::{Decision, Effect};
 use zablab_core::storage::ReadFiles;
+use zablab_core::world::vault::VaultOrder;
 use zablab_core::world::{Actor, Cause, Command, End, Payload, Step, World};
 use zablab_view::incidents::Revival;
 
@@ -197,8 +198,19 @@ pub(super) fn is_revived(run: &Played<'_>, step: &Step, revival: &Revival) -> Ve
                 && it.txn.body.paths().contains(&path))
         })
     };
+    // An earlier restore, of a backup from before the znode, has also made it go.
+    let given_up = |path: &str| {
+        let created = db.tree.stat(path).map(|it| it.czxid);
+        run.up_to(step).iter().any(|earlier| {
+            matches!(&earlier.cause, Cause::Command(it)
+                if matches!(&**it, Command::Vault(VaultOrder::Restore(order))
+                    if run.after(earlier).vault().get(&order.name)
+                        .is_some_and(|it| Some(it.zxid) < created)))
+        })
+    };
     for path in &revival.paths {
-        ensure!(db.tree.node(path).is_some() && deleted(path), path);
+        ensure!(db.tree.node(path).is_some(), path);
+        ensure!(deleted(path) || given_up(path), path);
     }
     if let Some((path, client)) = &revival.orphan {
         let client = &run.after(step).clients()[usize::from(client.0)];
