@@ -131,7 +131,7 @@ impl Request {
             [Part::Quick] => Some("about 13 minutes the first time after `serve`, and then 4"),
             _ if !self.has_parts_of_ci() => None,
             _ if self.all => Some("over two hours"),
-            _ => Some("about 27 minutes in a fresh clone"),
+            _ => Some("about 53 minutes in a fresh clone"),
         }
     }
 
