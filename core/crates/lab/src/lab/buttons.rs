@@ -345,7 +345,10 @@ impl Screen<'_> {
                 those(&[(Button::FreePlay, !is_homework || story.task.is_some())])
             }
             _ if !has_stage => those(&[(Button::Again, story.answer.is_some())]),
-            Button::Continue if story.number == 1 && self.around.has_record => {
+            // An answer in the first chapter makes a record too, but that reader has just begun.
+            Button::Continue
+                if story.number == 1 && self.around.has_record && story.answer.is_none() =>
+            {
                 vec![Button::StartAgain]
             }
             _ if story.is_first_screen() => Vec::new(),
