@@ -77,3 +77,26 @@ fn one_press_plays_a_restore_record_by_record_and_step_by_step_stops_at_each() {
     assert_eq!(replays(&shown).len(), 2, "{shown:#?}");
     assert_eq!(replays(&stops), replays(&shown));
 }
+
+#[test]
+fn a_first_answer_brings_no_offer_to_clear_the_progress() {
+    let around = Surroundings {
+        has_record: true,
+        ..Surroundings::default()
+    };
+    let offers_to_clear = |lab: &Lab| {
+        lab.buttons(&lab.story_view(), around)
+            .offers(Button::StartAgain)
+    };
+    assert!(offers_to_clear(&Lab::open_story(Some("leader-dies"))));
+
+    let all = Lab::gallery();
+    let course = BuiltInUnit::Course(Group::Persistence).lessons(&all);
+    let mut labs = course.iter().map(|card| Lab::open_story(Some(&card.id)));
+    let mut lab = labs
+        .find(Lab::is_asking)
+        .expect("some lesson begins with a question");
+    lab.dispatch(Action::Give(Given::Answer(0)));
+    assert_eq!(main_button(&lab), Button::Continue);
+    assert!(!offers_to_clear(&lab));
+}
