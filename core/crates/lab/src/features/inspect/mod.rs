@@ -95,20 +95,22 @@ impl Inspector {
         found
     }
 
-    /// Builds the menu of actions that the user can take on the selected object. With `checks`, each action is tried first, so
-    /// that the menu can say why one is not possible.
+    /// Builds the menu of actions that the user can take on the selected object. With `checks`,
+    /// each action is tried first, so that the menu can say why one is not possible. It is tried
+    /// in `ahead` too, the world in which it would be performed if that is not the shown one.
     pub(crate) fn menu(
         &mut self,
         source: InspectInput,
         target: &Target,
         names: &[(String, Text)],
         checks: bool,
+        ahead: Option<&World>,
     ) -> Option<MenuPage> {
         let (cache, mut trials) = (self.select(source, target), InspectCache::default());
         source.look_at(target, cache, |look| {
-            let mut refusal = |it: &Operation| match checks {
-                true => source.try_operation(look.world, it, &mut trials).err(),
-                false => None,
+            let mut refusal = |it: &Operation| {
+                let mut worlds = std::iter::once(look.world).chain(ahead).filter(|_| checks);
+                worlds.find_map(|world| source.try_operation(world, it, &mut trials).err())
             };
             MenuPage::of(target, look, names, &mut refusal)
         })

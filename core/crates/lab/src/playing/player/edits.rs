@@ -1,7 +1,7 @@
 //! Edits of the run: a command at the end of a branch extends that branch, and a command at an earlier step starts a new one. A
 //! branch is one of the alternative histories of a run.
 
-use zablab_sim::world::{Command, Step};
+use zablab_sim::world::{Command, Step, World};
 use zablab_store::base::Text;
 use zablab_view::caption;
 use zablab_view::inspect::{Operation, offers};
@@ -35,6 +35,14 @@ impl Player {
             Some(world) if !self.mode().is_task() => offers::with_client_sides(world, commands),
             _ => commands,
         }
+    }
+
+    /// The world in which a command would be performed, if the reader has seen a part of a later
+    /// step. Before a fault there is none, because that step is then repeated without the fault.
+    pub(crate) fn world_ahead(&self) -> Option<World> {
+        let seen = self.seen();
+        let is_ahead = seen.steps > self.run.at() && !seen.is_before_fault;
+        is_ahead.then(|| self.run.branch().timeline.world_at(seen.steps))
     }
 
     /// Performs either all commands or none. If `edit` is false, they get no undo entry of their own, and are undone together

@@ -3,8 +3,9 @@
 use zablab_store::base::rng::{Dice, Subject};
 use zablab_view::inspect::{MenuItem, Offer, Operation};
 use zablab_view::moves::MovePosition;
-use zablab_view::{Lang, guarantee};
+use zablab_view::{Lang, Target, guarantee};
 
+use super::menus::offers;
 use super::moves::forward;
 use super::*;
 use crate::sweep;
@@ -209,6 +210,20 @@ fn events_that_the_moves_have_put_off_are_shown_before_the_action() {
         }
     }
     assert!(cases > 3, "{cases}");
+}
+
+#[test]
+fn a_server_that_is_shown_loading_a_damaged_log_cannot_lose_power_any_more() {
+    let mut lab = Lab::open_story(Some("flipped-bit"));
+    lab.dispatch(Action::Go("beat:flipped".to_owned()));
+    let can_lose_power = |lab: &mut Lab| {
+        let all = offers(lab, &Target::Server(ServerId(1)));
+        all.iter().any(|it| it.id == "power-before-write")
+    };
+    assert!(forward(&mut lab) && can_lose_power(&mut lab));
+    // One step loads the log and halts the server, and an action can only follow the whole step.
+    assert!(forward(&mut lab) && lab.position().part == 1);
+    assert!(!can_lose_power(&mut lab));
 }
 
 #[test]
