@@ -78,6 +78,13 @@ fn unfolded(lab: &Lab) -> String {
     all.trim_end().to_owned()
 }
 
+/// A full stop in a quoted name, as in `‘Incr. 2’`, ends no sentence.
+fn sentence_count(english: &str) -> usize {
+    let is_quoted = |before: &str| before.rfind('‘') > before.rfind('’');
+    let stops = english.match_indices(". ");
+    1 + stops.filter(|(at, _)| !is_quoted(&english[..*at])).count()
+}
+
 /// Runs the lab's background work, such as executing a script, to its end.
 fn finish(lab: &mut Lab) {
     while lab.work(500) {}

@@ -29,7 +29,7 @@ pub(super) fn assert_about_action(before: &Lab, lab: &Lab, operation: &Operation
         _ => return,
     };
     assert!(said.contains(&named), "{place}");
-    assert!(shown.split(". ").count() <= 3, "{place}");
+    assert!(sentence_count(&shown) <= 3, "{place}");
     assert_eq!(lab.shot().expect("a stage").scene().sends, [], "{place}");
 
     let now = lab.run().world().expect("a moment");
@@ -102,6 +102,14 @@ fn the_world_and_the_picture_fit_the_answers_that_were_once_wrong() {
     }
     press(&mut lab, &Target::Server(ServerId(3)), "restart");
     assert!(lab.story_view().plain().en.contains("member lists differ"));
+
+    let mut lab = Lab::open_story(Some("recipe-election"));
+    while lab.position().steps < 191 {
+        assert!(forward(&mut lab));
+    }
+    let first = Target::Server(ServerId(1));
+    press(&mut lab, &first, "process-after-fsync");
+    assert!(unfolded(&lab).contains("A watch is set."));
 
     let jump = Command::Clock {
         server: ServerId(1),

@@ -87,7 +87,7 @@ fn has_ok(client: &Client) -> bool {
 fn check(before: &World, lab: &Lab, place: &str) -> Vec<&'static str> {
     let (shown, all, now) = (lab.story_view().plain(), unfolded(lab), world(lab));
     let place = format!("{place}: {all}");
-    assert!(shown.en.split(". ").count() <= 3, "{place}");
+    assert!(sentence_count(&shown.en) <= 3, "{place}");
     assert!(shown.zh.matches('。').count() <= 3, "{place}");
     let mut made = Vec::new();
     let mut claim = |kind, words: &str, is_true: bool| {

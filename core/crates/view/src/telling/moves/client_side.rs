@@ -61,6 +61,8 @@ struct Event {
     commits: usize,
     notifications: usize,
     phrase: Phrase,
+    /// Whether `phrase` goes on to say if the request has set its watch.
+    tells_of_watch: bool,
     topic: MoveTopic,
     incidents: Vec<Incident>,
     /// How many of the last incidents are of the step that `phrase` describes.
@@ -157,8 +159,8 @@ pub(crate) fn moves(
 #[derive(Clone, Debug)]
 pub struct ClientNews {
     pub phrase: Phrase,
-    /// The caption of a request without a reply says what became of it in a second sentence.
-    pub is_unanswered: bool,
+    /// A second sentence says what became of a request without a reply, or of a reply's watch.
+    pub has_second_sentence: bool,
 }
 
 /// What the steps in `span` meant for the clients: the first reply or other news, and then the last two.
@@ -183,7 +185,7 @@ pub fn client_news(timeline: &Timeline, span: Range<u64>) -> Vec<ClientNews> {
         all.drain(1..all.len() - 2);
     }
     Vec::from_iter(all.into_iter().map(|it| ClientNews {
-        is_unanswered: it.kind == Unanswered,
+        has_second_sentence: it.kind == Unanswered || it.tells_of_watch,
         phrase: it.phrase,
     }))
 }
@@ -269,6 +271,7 @@ fn events(
                 Some(unplanned) => need(&kind, &step, &said, unplanned),
                 None => Need::Always,
             },
+            tells_of_watch: kind == EventKind::Reply && caption::watch_of(&step, world).is_some(),
             notifications: usize::from(matches!(kind, EventKind::Notified(_))),
             kind,
             at: step.at,
@@ -533,6 +536,7 @@ impl Event {
             clients: Vec::new(),
             commits: 0,
             notifications: 0,
+            tells_of_watch: false,
             topic: MoveTopic::default(),
             incidents: Vec::new(),
             said: 0,

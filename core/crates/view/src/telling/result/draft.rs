@@ -70,10 +70,13 @@ impl Line {
         match self {
             Self::Effect(
                 Effect::Vault(_)
-                | Effect::Reported(_, Decision::Restored { .. } | Decision::DiskRefused)
+                | Effect::Reported(
+                    _,
+                    Decision::Restored { .. } | Decision::DiskRefused | Decision::Purged { .. },
+                )
                 | Effect::Done(Command::CutOneWay { .. }),
             ) => 2,
-            Self::News(news) if news.is_unanswered => 2,
+            Self::News(news) if news.has_second_sentence => 2,
             Self::LossCause(LossCause::Assumption(it)) if breach::is_long(it) => 2,
             _ => 1,
         }

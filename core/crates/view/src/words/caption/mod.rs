@@ -35,7 +35,8 @@ pub use members::member_list;
 pub(crate) use members::{added, edited, lists_differ};
 pub(crate) use recipe::state as recipe_state;
 pub(crate) use request::{
-    answered, is_within, refusal, replied, request_in_full, subject, transaction, with_watch_result,
+    answered, is_within, refusal, replied, request_in_full, subject, transaction, watch_of,
+    with_watch_result,
 };
 pub use request::{deleted, request, watch_result};
 pub(crate) use vault::{policy, stopped, time};

@@ -175,9 +175,14 @@ pub fn watch_result(request: &Request, outcome: ErrorCode) -> Option<Phrase> {
     })
 }
 
+/// The [`watch_result`] of the reply that arrives in this step.
+pub(crate) fn watch_of(step: &Step, world: &World) -> Option<Phrase> {
+    replied(step, world).and_then(|(request, outcome)| watch_result(request, outcome))
+}
+
 /// The sentence for the reply that arrives in this step, followed by its [`watch_result`].
 pub(crate) fn with_watch_result(line: Phrase, step: &Step, world: &World) -> Phrase {
-    match replied(step, world).and_then(|(request, outcome)| watch_result(request, outcome)) {
+    match watch_of(step, world) {
         Some(watch) => phrase!("{line} {watch}", "{line}{watch}"; line, watch),
         None => line,
     }
