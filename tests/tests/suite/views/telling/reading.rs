@@ -116,10 +116,14 @@ pub(super) const CLAIMS: [(&str, Claim); 26] = [
     ("so the timeout of", upkeep::is_silent_since),
     ("has its quorum without", upkeep::names_late_reports),
     (" in a new role.", |it| {
-        let (id, (_, rejoin)) = (it.server()?, it.line.split_once(" alone.")?);
+        let (id, (change, rejoin)) = (it.server()?, it.line.split_once(" alone.")?);
+        let named = match rejoin.starts_with(" They ") {
+            true => change.split_once(", so ")?.1.split(" now count").next()?,
+            false => rejoin.split('.').next()?,
+        };
         let observes = |world: &World| world.host(id).ensemble().observers.contains(&id);
         let has_changed = observes(it.run.before(it.step)) != observes(it.world);
-        Some(has_changed == servers(rejoin.split('.').next()?).contains(&id))
+        Some(has_changed == servers(named).contains(&id))
     }),
     ("makes no new promise", |it| {
         Some(it.step.before?.accepted == it.step.after?.accepted)

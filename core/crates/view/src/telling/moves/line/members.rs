@@ -58,6 +58,9 @@ impl LineContext<'_> {
                 list = list(&self.facts.lists.as_ref()?.after.active.ensemble),
                 rejoin = match &self.facts.reconfigured[..] {
                     [] => Phrase::default(),
+                    all @ [_, _, ..] if *all == self.facts.actors[..] => phrase!(
+                        " They reconnect in a new role.", "它们的角色变了，所以重新连接。"
+                    ),
                     all => phrase!(
                         " {who} in a new role.", "{who} 的角色变了，所以重新连接。";
                         who = SubjectNames::of(all, self.world).with("reconnects", "reconnect")
