@@ -234,7 +234,11 @@ impl<'a> Frame<'a> {
     }
 
     pub(super) fn min_height(words: ChartWords<'_>) -> f32 {
-        let lanes = Self::fixed_lanes(words).len() + words.chart.clients.len().min(CLIENTS.0);
+        // So many lanes fit into a frame in an article. A large ensemble leaves the clients fewer.
+        const IN_FRAME: usize = 9;
+        let fixed = Self::fixed_lanes(words).len();
+        let for_clients = IN_FRAME.saturating_sub(fixed).clamp(1, CLIENTS.0);
+        let lanes = fixed + words.chart.clients.len().min(for_clients);
         HEADER + lanes as f32 * PITCH.0 + FOOTER
     }
 

@@ -38,7 +38,7 @@ struct FieldBox {
 /// The least height of the bytes in a picture of this width, and the height that they want.
 pub(super) fn bytes_height(width: f32) -> Range<f32> {
     let rows = match width {
-        ..600.0 => 3.0..5.0,
+        ..600.0 => 2.0..5.0,
         ..900.0 => 1.0..3.0,
         _ => 2.0..2.0,
     };
