@@ -115,13 +115,16 @@ struct Moment {
     is_asking: bool,
 }
 
-/// A lesson that uses the client's view is played twice, the second time with the servers unfolded.
+/// A lesson that uses the client's view or the chart is played twice, the second time with the
+/// servers unfolded.
 fn moments(id: &str) -> Vec<Moment> {
     let mut moments = moments_of(Lab::open_story(Some(id)));
-    if moments
-        .iter()
-        .any(|it| it.shot.layout() == StageLayout::Clients)
-    {
+    if moments.iter().any(|it| {
+        matches!(
+            it.shot.layout(),
+            StageLayout::Clients | StageLayout::Messages
+        )
+    }) {
         moments.extend(moments_of(unfolded(id)));
     }
     moments
@@ -216,7 +219,7 @@ fn check_lesson(id: &str) -> Result<(), String> {
         {
             return Err(format!("{:?} asks for {least} pixels", shot.line.en));
         }
-        if !is_chapter || shot.layout() == StageLayout::Clients || shot.layout().is_storage() {
+        if !is_chapter || shot.layout() != StageLayout::Servers {
             continue;
         }
         if walk.at() > steps {

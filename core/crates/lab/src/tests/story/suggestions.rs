@@ -1,5 +1,8 @@
 //! Does what each bundled lesson suggests for free play, with the controls on the screen.
 
+use zablab_view::Lang;
+use zablab_view::stage::{StageLayout, StoragePress};
+
 use super::menus::{offers, pressables};
 use super::*;
 use crate::sweep;
@@ -10,9 +13,24 @@ use crate::sweep::Extent;
 /// After `!`, the next press comes during the first move.
 const PRESSES: &str = include_str!("suggestions.txt");
 
+/// The storage view has the menu of a server only once the reader has pressed its tab.
+fn open_tab(lab: &mut Lab, object: &str) {
+    let shot = lab.shot().expect("a stage");
+    let picture = shot.scrolled((1_220, 600), Lang::En, None);
+    let controls = picture.storage_controls();
+    for button in controls.into_iter().flat_map(|it| &it.buttons) {
+        if let StoragePress::Tab(server) = button.press
+            && button.id == object
+        {
+            lab.dispatch(Action::Layout(StageLayout::Storage(Some(server))));
+        }
+    }
+}
+
 fn press(lab: &mut Lab, word: &str) -> Result<(), String> {
     let (watch, word) = (word.ends_with('!'), word.trim_end_matches('!'));
     let mut entry = |object: &str, entry: &str| {
+        open_tab(lab, object);
         let mut things = pressables(lab).into_iter();
         let thing = things
             .find(|it| it.id.trim_start_matches("client-") == object && lab.has_menu(&it.target));
