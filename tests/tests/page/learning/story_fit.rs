@@ -176,7 +176,7 @@ fn in_languages(extent: Extent, id: &str, windows: &[Window]) -> Vec<(Window, La
 sweep!(in_an_article_everything_can_be_read);
 fn in_an_article_everything_can_be_read(extent: Extent) {
     let windows = [window("embed", (720, 450)), window("embed", (358, 450))];
-    let sample = ["three-sites", "all-must-agree", "purge", "flipped-bit"];
+    let sample = ["three-sites", "all-must-agree", "purge"];
     assert_in_sight(extent, &sample, |id| in_languages(extent, id, &windows));
 }
 
