@@ -38,7 +38,8 @@ impl Player {
     }
 
     /// The world in which a command would be performed, if the reader has seen a part of a later
-    /// step. Before a fault there is none, because that step is then repeated without the fault.
+    /// step. Before a fault it is `None`, because a reader who leaves a lesson there repeats that
+    /// step without the fault.
     pub(crate) fn world_ahead(&self) -> Option<World> {
         let seen = self.seen();
         let is_ahead = seen.steps > self.run.at() && !seen.is_before_fault;

@@ -23,7 +23,7 @@ const FOOTER: f32 = 17.0;
 /// The least distance between two lanes, and the one below which idle clients lose theirs.
 const PITCH: (f32, f32) = (24.0, 34.0);
 const PITCH_MAX: f32 = 112.0;
-/// So many clients have a lane in the lowest box, and so many on paper.
+/// Up to so many clients have a lane in the lowest box, and so many on paper.
 const CLIENTS: (usize, usize) = (3, 8);
 /// The room on either side of what a column holds.
 const PAD: f32 = 5.0;
