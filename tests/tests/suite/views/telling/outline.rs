@@ -237,6 +237,14 @@ fn a_leader_that_dies_as_it_is_elected_begins_no_second_attempt() {
 }
 
 #[test]
+fn servers_that_rejoin_together_each_have_their_discovery() {
+    for seed in [46, 54] {
+        let (runner, _) = generate::play_with_reconfigurations(seed);
+        assert_eq!(check(runner.timeline(), &mut BTreeSet::new()), Ok(()));
+    }
+}
+
+#[test]
 fn a_second_leader_has_its_discovery() {
     let (runner, _) = generate::play(82_364, Class::B);
     assert_eq!(check(runner.timeline(), &mut BTreeSet::new()), Ok(()));

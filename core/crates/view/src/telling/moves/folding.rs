@@ -193,7 +193,7 @@ impl Folding<'_> {
     /// Merges the moves that are not shown in detail.
     pub(super) fn fold(self, way: Vec<OpenMove>) -> Vec<OpenMove> {
         let way = with_short_disk_work(way, self);
-        let way = minor::marked(way, self.view, self.spread);
+        let way = minor::marked(way, self.view, self.episodes, self.spread);
         let mut repeated = repetitions(&way, self);
         if !self.focus.is_strict {
             add_repetitions_of_lesson(&mut repeated, &way, (self.focus, self.episodes));

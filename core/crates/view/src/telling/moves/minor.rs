@@ -13,17 +13,22 @@ use super::folding::Detail;
 use super::open_move::OpenMove;
 use super::subject::MoveSubject;
 use super::view_detail::{CatchUpDetail, ViewDetail};
-use crate::facts::episodes::EpisodePhase;
+use crate::facts::episodes::{EpisodePhase, Episodes};
 use crate::words::caption::Caption;
 
 /// A phase takes at most this many spreads, unless something holds it up.
 const SPREADS_OF_PHASE: u64 = 4;
 
 /// Joins like moves, and marks the minor ones. Events within `spread` count as one instant.
-pub(super) fn marked(mut way: Vec<OpenMove>, view: ViewDetail, spread: Duration) -> Vec<OpenMove> {
+pub(super) fn marked(
+    mut way: Vec<OpenMove>,
+    view: ViewDetail,
+    episodes: &Episodes,
+    spread: Duration,
+) -> Vec<OpenMove> {
     if view.catch_ups == CatchUpDetail::EachPhase {
         for stretch in way.chunk_by_mut(|one, next| !one.is_fault() && !next.is_fault()) {
-            leave_to_phases(stretch, spread.times(SPREADS_OF_PHASE));
+            leave_to_phases(stretch, episodes, spread.times(SPREADS_OF_PHASE));
         }
     }
     let (mut moves, mut said) = (Vec::<OpenMove>::new(), Vec::new());
@@ -204,7 +209,7 @@ fn rank(draft: &OpenMove) -> Option<(EpisodePhase, u8)> {
 }
 
 /// Marks each message of a catch-up as minor if another one nearby stands for its phase.
-fn leave_to_phases(stretch: &mut [OpenMove], reach: Duration) {
+fn leave_to_phases(stretch: &mut [OpenMove], episodes: &Episodes, reach: Duration) {
     for at in 0..stretch.len() {
         let draft = &stretch[at];
         let Some((phase, own)) = rank(draft).filter(|_| is_routine(draft)) else {
@@ -214,11 +219,26 @@ fn leave_to_phases(stretch: &mut [OpenMove], reach: Duration) {
             let time = stretch[*other].at;
             time <= draft.at + reach && draft.at <= time + reach
         };
-        let is_better = |other: &usize| {
-            stretch[*other].episode == draft.episode
-                && rank(&stretch[*other]).is_some_and(|it| it.0 == phase && it.1 > own)
+        // Servers that rejoin together share a move, which then begins a phase for each of them.
+        let tells_all = |other: &OpenMove| {
+            let mut owners = draft.told.iter().filter_map(|it| episodes.owner(*it));
+            owners.all(|id| other.told.iter().any(|it| episodes.owner(*it) == Some(id)))
         };
-        let later = (at + 1..stretch.len()).take_while(is_near).find(is_better);
+        let is_better = |other: &usize| {
+            let other = &stretch[*other];
+            other.episode == draft.episode
+                && rank(other).is_some_and(|it| it.0 == phase && it.1 > own)
+                && (!draft.facts.begins_phase || tells_all(other))
+        };
+        // A slower server's message cannot begin a phase once a faster one has begun the next.
+        let is_in_time = |other: &usize| {
+            let other = &stretch[*other];
+            let is_next = rank(other).is_some_and(|it| it.0 > phase) && other.facts.begins_phase;
+            !(draft.facts.begins_phase && is_next && other.episode == draft.episode)
+        };
+        let later = (at + 1..stretch.len())
+            .take_while(|it| is_near(it) && is_in_time(it))
+            .find(is_better);
         let earlier = (0..at).rev().take_while(is_near).find(is_better);
         match later {
             Some(better) => {
