@@ -271,6 +271,28 @@ fn the_lesson_on_the_data_directory_shows_the_bytes_that_its_log_holds() {
 }
 
 #[test]
+fn a_long_field_can_be_opened_on_a_narrow_and_low_stage() {
+    let create = "a create /a-path-of-many-letters \"a value of many letters\"";
+    let timeline = run(&format!("{START}{create}\nuntil quiet\n"));
+    let opened = end_of(&timeline, S1).press("storage-record", "S1/e1·2");
+    for name in ["path,", "data,"] {
+        let field = opened.buttons().iter().find(|it| it.name.starts_with(name));
+        let id = &field.expect("the record has it").id;
+        let shot = opened.press("storage-field", id).shot;
+        for size in [(300, 240), (338, 240), (358, 240)] {
+            let groups = shot.scrolled(size, Lang::En, None).at(u32::MAX).groups;
+            let mut fields = groups
+                .iter()
+                .filter(|it| attribute(it, "data-kind") == "field");
+            assert!(
+                fields.any(|it| attribute(it, "data-id") == id),
+                "{name} {size:?}"
+            );
+        }
+    }
+}
+
+#[test]
 fn a_pressed_bit_is_flipped_on_that_disk_alone_and_spoils_the_checksum() {
     let mut timeline = run(&format!("{START}a create /x \"1\"\nuntil quiet\n"));
     let opened = end_of(&timeline, S1).press("storage-record", "S1/e1·2");

@@ -25,6 +25,9 @@ const TITLE: f32 = 29.0;
 const ROW: f32 = 49.0;
 /// The most bytes that are drawn of one field.
 const BYTES_MAX: u64 = 16;
+/// The width of a box of folded fields, and the gap between two boxes.
+const FOLDED: f32 = 66.0;
+const GAP: f32 = 4.0;
 
 /// Fields that share a box, because they are folded, or one that shows its bytes.
 struct FieldBox {
@@ -75,7 +78,7 @@ impl Sheet<'_> {
                 Ink::QUIET,
             );
         }
-        let rows = (((upper.height - TITLE + 0.5) / ROW) as usize).max(1);
+        let rows = self.rows_of_fields();
         let mut order = Vec::from_iter(0..part.fields.len());
         order.order_by_key(|at| {
             let it = &part.fields[*at];
@@ -172,6 +175,19 @@ impl Sheet<'_> {
         self.size * 1.42
     }
 
+    fn rows_of_fields(&self) -> usize {
+        (((self.heights.upper.height - TITLE + 0.5) / ROW) as usize).max(1)
+    }
+
+    /// How many bytes of a field are drawn. The folded fields before and after it may have to
+    /// share its row, and it must still be possible to open it.
+    fn drawn_bytes(&self, field: &ShownField) -> u64 {
+        let neighbours = 3_usize.saturating_sub(self.rows_of_fields()) as f32;
+        let room = self.heights.upper.inset(10.0, 0.0).width - neighbours * (FOLDED + GAP);
+        let fitting = ((room - 6.0) / self.byte_width()) as u64;
+        (field.at.end - field.at.start).min(fitting.clamp(4, BYTES_MAX))
+    }
+
     /// Lets the boxes flow into rows.
     fn boxes(&self, part: &OpenedPart, open: &[bool]) -> Vec<FieldBox> {
         let (room, mut all) = (self.heights.upper.inset(10.0, 0.0), Vec::<FieldBox>::new());
@@ -183,10 +199,8 @@ impl Sheet<'_> {
                 .width(&field.meaning)
                 .min(if field.is_wrong { 200.0 } else { 64.0 });
             let width = match run[0] {
-                true => {
-                    (field.at.end - field.at.start).min(BYTES_MAX) as f32 * self.byte_width() + 6.0
-                }
-                false => 66.0,
+                true => self.drawn_bytes(field) as f32 * self.byte_width() + 6.0,
+                false => FOLDED,
             };
             let width = width.max(if run[0] {
                 meaning.max(self.font(Ink::STRONG).width(field.name)) + 4.0
@@ -203,7 +217,7 @@ impl Sheet<'_> {
                 x,
                 width: width.min(room.width),
             });
-            (x, start) = (x + width + 4.0, start + run.len());
+            (x, start) = (x + width + GAP, start + run.len());
         }
         all
     }
@@ -252,7 +266,7 @@ impl Sheet<'_> {
         let size = say!(lang, "{len} bytes", "{len} 字节"; len);
         let said = format!("{}, {size}: {}. {}", field.name, field.meaning, field.about);
         let chosen = if it.is_open {
-            field.at.start + len.min(BYTES_MAX) - 1
+            field.at.start + self.drawn_bytes(field) - 1
         } else {
             field.at.start
         };
