@@ -70,12 +70,12 @@ impl Line {
         match self {
             Self::Effect(
                 Effect::Vault(_)
-                | Effect::Reported(
-                    _,
-                    Decision::Restored { .. } | Decision::DiskRefused | Decision::Purged { .. },
-                )
+                | Effect::Reported(_, Decision::Restored { .. } | Decision::DiskRefused)
                 | Effect::Done(Command::CutOneWay { .. }),
             ) => 2,
+            Self::Effect(Effect::Reported(_, Decision::Purged { purge })) => {
+                1 + usize::from(!purge.kept_snapshots.is_empty())
+            }
             Self::News(news) if news.has_second_sentence => 2,
             Self::LossCause(LossCause::Assumption(it)) if breach::is_long(it) => 2,
             _ => 1,
