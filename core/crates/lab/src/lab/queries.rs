@@ -375,10 +375,11 @@ impl Lab {
     /// The menu of an object on the stage, or `None` if the object does not exist at the current step.
     pub fn menu_page(&mut self, target: &Target) -> Option<MenuPage> {
         let (input, filter) = (source(&self.player), menu_filter(&self.player));
-        let (names, ahead) = (backup_names(&self.player), self.player.world_ahead());
-        let mut menu =
-            self.inspector
-                .menu(input, target, names, filter.is_none(), ahead.as_ref())?;
+        let (names, checks) = (backup_names(&self.player), filter.is_none());
+        let ahead = checks.then(|| self.player.world_ahead()).flatten();
+        let mut menu = self
+            .inspector
+            .menu(input, target, names, checks, ahead.as_ref())?;
         match filter {
             Some(filter) => filter.apply(target, &mut menu),
             None => crate::features::inspect::short_menu::arrange(&self.player, target, &mut menu),

@@ -38,11 +38,12 @@ impl Player {
     }
 
     /// The world in which a command would be performed, if the reader has seen a part of a later
-    /// step. Before a fault it is `None`, because a reader who leaves a lesson there repeats that
-    /// step without the fault.
+    /// step. It is `None` for a reader who would leave a lesson just before its fault, because
+    /// that step is then repeated without the fault.
     pub(crate) fn world_ahead(&self) -> Option<World> {
         let seen = self.seen();
-        let is_ahead = seen.steps > self.run.at() && !seen.is_before_fault;
+        let repeats = seen.is_before_fault && self.leaves_lesson_at(seen.steps);
+        let is_ahead = seen.steps > self.run.at() && !repeats;
         is_ahead.then(|| self.run.branch().timeline.world_at(seen.steps))
     }
 
