@@ -121,6 +121,36 @@ fn the_key_has_the_answers_of_the_sheets_and_no_sheet_leads_to_them() {
     });
 }
 
+#[test]
+fn changes_that_come_before_the_form_is_rendered_again_all_count() {
+    in_browser(async |site, browser| {
+        let page = browser
+            .open(&site.page(), "s=leader-dies", "", &still_view())
+            .await;
+        open_form(&page).await;
+        let (questions, variants) = (
+            of("picker", "exam-questions"),
+            of("picker", "exam-variants"),
+        );
+        let kinds = ["commit", "sync", "survival", "restart", "backups"];
+        let kinds = kinds.map(|it| of("exam", it)).join(", ");
+        page.wait_until(&format!("!!{questions}")).await;
+        page.value(&format!(
+            "(() => {{
+                for (const it of [{kinds}]) it.click();
+                for (const [it, value] of [[{questions}, 2], [{variants}, 3]]) {{
+                    it.value = value;
+                    it.dispatchEvent(new Event('change', {{ bubbles: true }}));
+                }}
+            }})()"
+        ))
+        .await;
+        let (_, key) = mark_and_key(&page, "print").await;
+        assert_eq!(key.len(), 6, "{key:?}");
+        assert!(key.iter().all(|it| it.contains("election-")), "{key:?}");
+    });
+}
+
 async fn open_form(page: &Page) {
     page.press("tool", "menu").await;
     page.press("share", "exam").await;

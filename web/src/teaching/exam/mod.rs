@@ -104,8 +104,11 @@ struct Props {
     linked: Option<Settings>,
 }
 
+/// A message names only what changes. While questions are generated, the form may be rendered
+/// late, so a whole plan from the last render could undo the change before.
 enum ExamMsg {
-    Plan(ExamPlan),
+    Kind(PracticeKind, bool),
+    Number(fn(&mut ExamPlan, u32), u32),
     NewNumber,
     /// Goes back to the exam at this position of `issued`.
     Earlier(Option<usize>),
@@ -203,11 +206,15 @@ impl Component for ExamForm {
     fn update(&mut self, ctx: &Context<Self>, msg: ExamMsg) -> bool {
         let before = self.shown();
         match msg {
-            ExamMsg::Plan(plan) => self.change(plan),
-            ExamMsg::NewNumber => self.change(ExamPlan {
-                seed: new_seed(),
-                ..self.exam.plan().clone()
+            ExamMsg::Kind(kind, is_on) => self.change(|plan| {
+                let is_chosen = |it: &PracticeKind| match *it == kind {
+                    true => is_on,
+                    false => plan.kinds.contains(it),
+                };
+                plan.kinds = PracticeKind::ALL.into_iter().filter(is_chosen).collect();
             }),
+            ExamMsg::Number(set, number) => self.change(|plan| set(plan, number)),
+            ExamMsg::NewNumber => self.change(|plan| plan.seed = new_seed()),
             ExamMsg::Earlier(at) => {
                 if let Some(earlier) = at.and_then(|at| self.issued.get(at)) {
                     self.show(earlier.clone());
@@ -352,7 +359,9 @@ impl ExamForm {
         self.problems.clear();
     }
 
-    fn change(&mut self, plan: ExamPlan) {
+    fn change(&mut self, edit: impl FnOnce(&mut ExamPlan)) {
+        let mut plan = self.exam.plan().clone();
+        edit(&mut plan);
         let same = (plan == *self.exam.plan()).then_some(self.mark);
         let mark = self.register.mark_for(&plan, same, new_seed);
         self.show(MarkedExam {
@@ -448,18 +457,18 @@ impl ExamForm {
     }
 
     fn kind(&self, ctx: &Context<Self>, kind: PracticeKind) -> Html {
-        let plan = self.exam.plan();
-        let is_chosen = |it: &PracticeKind| plan.kinds.contains(it) != (*it == kind);
-        let toggled = ExamPlan {
-            kinds: PracticeKind::ALL.into_iter().filter(is_chosen).collect(),
-            ..plan.clone()
-        };
+        let onchange = ctx.link().callback(move |event: Event| {
+            ExamMsg::Kind(
+                kind,
+                event.target_unchecked_into::<HtmlInputElement>().checked(),
+            )
+        });
         html! {
             <label>
                 <input
                     type="checkbox"
-                    checked={plan.kinds.contains(&kind)}
-                    onchange={ctx.link().callback(move |_| ExamMsg::Plan(toggled.clone()))}
+                    checked={self.exam.plan().kinds.contains(&kind)}
+                    {onchange}
                     data-kind="exam"
                     data-id={kind.name()}
                 />
@@ -471,15 +480,11 @@ impl ExamForm {
     fn fields(&self, ctx: &Context<Self>) -> Html {
         let (lang, plan) = (ctx.props().lang, self.exam.plan());
         let changing = |change: fn(&mut ExamPlan, u32)| {
-            let plan = plan.clone();
-            ctx.link().callback(move |typed: String| {
-                let mut plan = plan.clone();
-                let Ok(number) = typed.trim().parse() else {
-                    return ExamMsg::BadNumber;
-                };
-                change(&mut plan, number);
-                ExamMsg::Plan(plan)
-            })
+            ctx.link()
+                .callback(move |typed: String| match typed.trim().parse() {
+                    Ok(number) => ExamMsg::Number(change, number),
+                    Err(_) => ExamMsg::BadNumber,
+                })
         };
         let picker = |id: &'static str,
                       word: Word,
